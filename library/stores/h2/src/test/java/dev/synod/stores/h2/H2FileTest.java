@@ -14,6 +14,7 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -221,6 +222,7 @@ class H2FileTest implements StoreUnderTest {
 
   /** As where the disk takes seconds to commit: H2 by itself gives up after two. */
   @Test
+  @Integration
   void whoeverWaitsForARowGetsItAfterSeconds() throws Exception {
     applied(claim("held", 1, Duration.ofMillis(1)));
     JdbcDataSource other = source("jdbc:h2:async:" + folder.resolve("store"));

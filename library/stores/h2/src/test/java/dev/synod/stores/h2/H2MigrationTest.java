@@ -21,6 +21,7 @@ import dev.synod.patterns.store.Result;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,9 +74,18 @@ class H2MigrationTest {
     return database;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"flyway", "liquibase"})
-  void aRestrictedUserWorksInAMigratedDatabase(String tool) throws Exception {
+  @Test
+  void aRestrictedUserWorksInADatabaseThatFlywayHasMigrated() throws Exception {
+    migrateAndUseAsRestrictedUser("flyway");
+  }
+
+  @Test
+  @Integration
+  void aRestrictedUserWorksInADatabaseThatLiquibaseHasMigrated() throws Exception {
+    migrateAndUseAsRestrictedUser("liquibase");
+  }
+
+  private void migrateAndUseAsRestrictedUser(String tool) throws Exception {
     try (Connection keptOpen = source(tool).getConnection();
         Statement statement = keptOpen.createStatement()) {
       statement.execute("create user " + USER + " password ''");
@@ -92,6 +102,7 @@ class H2MigrationTest {
   }
 
   @Test
+  @Integration
   void liquibasePassesOverAFailedUpgradeAndItsGrants() throws Exception {
     try (Connection keptOpen = source("obstacle").getConnection()) {
       Sql.update(keptOpen, "create user " + USER + " password ''");

@@ -1,6 +1,7 @@
 package dev.synod.stores.h2;
 
 import dev.synod.patterns.saga.StepGuardContract;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -29,6 +30,7 @@ class H2StepGuardTest {
   }
 
   @Nested
+  @Integration
   class RepeatableRead implements StepGuardContract {
     @Override
     public Connection connection() throws SQLException {

@@ -4,11 +4,16 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
+@Scaled
+@Integration
 class H2StoreForcedTest implements CoordinationStoreContract {
 
   @TempDir private Path folder;
@@ -37,4 +42,9 @@ class H2StoreForcedTest implements CoordinationStoreContract {
   /** The database's time passes by itself. */
   @Override
   public void tick() {}
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
+  }
 }

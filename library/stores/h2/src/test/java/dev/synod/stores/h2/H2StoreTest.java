@@ -4,6 +4,8 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.h2.jdbcx.JdbcConnectionPool;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over a pool, where transactions race. {@link H2StoreForcedTest} opens a file. */
+@Scaled
 class H2StoreTest implements CoordinationStoreContract {
 
   private static final String SETTINGS = ";WRITE_DELAY=0;LOCK_TIMEOUT=10000";
@@ -45,4 +48,9 @@ class H2StoreTest implements CoordinationStoreContract {
   /** The database's time passes by itself. */
   @Override
   public void tick() {}
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
+  }
 }

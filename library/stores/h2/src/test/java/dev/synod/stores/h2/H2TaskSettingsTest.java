@@ -10,6 +10,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -100,6 +101,7 @@ class H2TaskSettingsTest implements TaskStoreUnderTest {
   }
 
   @Test
+  @Integration
   void aClaimLocksOnlyItsTasksAndPassesAnyNumberOfLockedOnes() throws SQLException {
     try (Connection open = open("mem:task-cost")) {
       add(IntStream.range(0, 2_000).mapToObj(n -> task("" + n)).toArray(NewTask[]::new));

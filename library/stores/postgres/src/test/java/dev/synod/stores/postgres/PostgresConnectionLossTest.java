@@ -6,11 +6,13 @@ import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @UsesSharedServer
+@Integration
 class PostgresConnectionLossTest implements ConnectionLossContract {
 
   private final FaultyProxy proxy = FaultyProxy.to(SharedEngine.engine().port());

@@ -11,6 +11,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Operation;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * What operations cost, by the server's own counters: transactions, each of which is one statement
  * and so one round trip, and bytes of its log. Nothing else writes to this server.
  */
+@Integration
 class PostgresCostTest implements StoreUnderTest {
 
   private static final int TIMES = 300;

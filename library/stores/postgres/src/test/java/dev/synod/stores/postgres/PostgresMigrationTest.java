@@ -15,6 +15,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,7 @@ class PostgresMigrationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"flyway", "liquibase"})
+  @Integration
   void aRestrictedRoleWorksInAMigratedSchema(String tool) throws Exception {
     PGSimpleDataSource database = newDatabase(tool);
     StoreDatabase.execute(
@@ -124,6 +126,7 @@ class PostgresMigrationTest {
   }
 
   @Test
+  @Integration
   void ddlThatIsNeededGivesUpItsWaitAndSucceedsLater() throws SQLException {
     PGSimpleDataSource database = newDatabase("outdated");
     PostgresSchema.create(database);

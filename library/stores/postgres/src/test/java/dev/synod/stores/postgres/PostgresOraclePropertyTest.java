@@ -4,12 +4,14 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.OracleContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** In a schema of its own, whose function of the time of day reads a row. */
 @UsesSharedServer
+@Integration
 class PostgresOraclePropertyTest implements OracleContract {
 
   private final PGSimpleDataSource connections = connections();

@@ -2,6 +2,7 @@ package dev.synod.stores.postgres;
 
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.saga.StepGuardContract;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
@@ -24,6 +25,7 @@ class PostgresStepGuardTest {
   }
 
   @Nested
+  @Integration
   class RepeatableRead implements StepGuardContract {
     @Override
     public Connection connection() throws SQLException {

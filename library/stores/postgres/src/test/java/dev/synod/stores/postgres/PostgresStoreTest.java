@@ -4,10 +4,13 @@ import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @UsesSharedServer
+@Scaled
 class PostgresStoreTest implements CoordinationStoreContract {
 
   private final PostgresStore store =
@@ -36,4 +39,9 @@ class PostgresStoreTest implements CoordinationStoreContract {
   /** The server's time passes by itself. */
   @Override
   public void tick() {}
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
+  }
 }

@@ -12,6 +12,7 @@ import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tables and functions of the first format, with and without the script of this version. */
 @UsesSharedServer
+@Integration
 class PostgresStoredDataTest {
 
   private static final String SCHEMA = "stored";

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
 /** Task queues with the pools, poolers and failures that applications have. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @UsesSharedServer
+@Integration
 class PostgresTaskEnvironmentTest {
 
   @BeforeEach
@@ -202,7 +203,6 @@ class PostgresTaskEnvironmentTest {
   }
 
   @Test
-  @Integration
   void aPreparedTaskAndTheOrderOfTokensSurviveACrash() throws Exception {
     try (PostgresServer engine = StoreDatabase.start("max_prepared_transactions=1")) {
       DataSource database = engine.dataSource();

@@ -9,6 +9,7 @@ import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,6 +124,7 @@ class PostgresTaskMigrationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"flyway", "liquibase"})
+  @Integration
   void aRestrictedRoleWorksInAMigratedSchema(String tool) throws Exception {
     PGSimpleDataSource database = newDatabase("tasks_" + tool);
     String user = "tasks_" + tool;
@@ -177,6 +179,7 @@ class PostgresTaskMigrationTest {
   }
 
   @Test
+  @Integration
   void concurrentStartsCreateTheTableOnceAndALaterOneDoesNotWait() throws Exception {
     DataSource database = SharedEngine.pool();
     Schema schema = Schema.named("Tasks-synod_1");
@@ -196,6 +199,7 @@ class PostgresTaskMigrationTest {
   }
 
   @Test
+  @Integration
   void idsNeedNotBeRepresentableInTheEncodingOfTheDatabase() throws Exception {
     PGSimpleDataSource database = SharedEngine.engine().dataSource();
     StoreDatabase.execute(
@@ -222,6 +226,7 @@ class PostgresTaskMigrationTest {
   }
 
   @Test
+  @Integration
   void flywayOfTheEarlierReleaseAcceptsAnUpgradedDatabase(@TempDir Path directory)
       throws Exception {
     DataSource database = newDatabase("tasks_rollback");
@@ -233,6 +238,7 @@ class PostgresTaskMigrationTest {
   }
 
   @Test
+  @Integration
   void anUpgradeThatCannotAddTheTriggersLeavesThemToALaterStart(@TempDir Path directory)
       throws Exception {
     PGSimpleDataSource database = newDatabase("tasks_upgrade");

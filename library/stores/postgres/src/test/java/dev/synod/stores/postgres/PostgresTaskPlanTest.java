@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.queue.Lane;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The cost of calls must not depend on the statistics that their plans were made with. */
 @UsesSharedServer
+@Integration
 class PostgresTaskPlanTest {
   private static final String QUEUE = "planned";
   private static final Schema SCHEMA = Schema.named("task_plans");

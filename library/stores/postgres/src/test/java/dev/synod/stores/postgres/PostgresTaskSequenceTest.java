@@ -32,6 +32,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tokens and the order of keys when an open store continues on a copy of its database. */
 @Isolated("It captures the log of all task stores.")
+@Integration
 class PostgresTaskSequenceTest implements TaskStoreUnderTest {
   private PGSimpleDataSource application;
   private PostgresTasks store;
@@ -77,7 +78,6 @@ class PostgresTaskSequenceTest implements TaskStoreUnderTest {
   }
 
   @Test
-  @Integration
   void tokensRiseAfterThePromotionOfALaggingStandby() throws Exception {
     try (PostgresServer primary = StoreDatabase.start();
         PostgresServer standby = primary.standby("standby")) {

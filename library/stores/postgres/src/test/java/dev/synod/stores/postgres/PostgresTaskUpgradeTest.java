@@ -39,6 +39,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** The task table before and after {@code task-dispatch.sql}. */
 @UsesSharedServer
+@Integration
 class PostgresTaskUpgradeTest {
 
   private static PGSimpleDataSource released(String name) {
@@ -208,7 +209,6 @@ class PostgresTaskUpgradeTest {
   }
 
   @ParameterizedTest
-  @Integration
   @CsvSource({
     "flyway, canceled, raise query_canceled",
     "flyway, full, raise disk_full",

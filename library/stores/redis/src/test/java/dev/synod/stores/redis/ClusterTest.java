@@ -11,7 +11,9 @@ import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
+import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.StatusOutput;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** The suite of all stores in a cluster of two servers, which have half of the slots each. */
 @Integration
+@Scaled
 class ClusterTest implements CoordinationStoreContract {
 
   private static final int SLOTS = 16_384;
@@ -121,6 +124,11 @@ class ClusterTest implements CoordinationStoreContract {
   @Override
   public void tick() {
     LockSupport.parkNanos(NANOS_BETWEEN_LOOKS);
+  }
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
   }
 
   @Test

@@ -5,7 +5,9 @@ import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 @Integration
 @UsesSharedServer
+@Scaled
 class RedisStoreTest implements CoordinationStoreContract {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -49,5 +52,10 @@ class RedisStoreTest implements CoordinationStoreContract {
   @Override
   public void tick() {
     LockSupport.parkNanos(NANOS_BETWEEN_LOOKS);
+  }
+
+  @Override
+  public int rounds(int full) {
+    return Cases.of(full / 4, full);
   }
 }

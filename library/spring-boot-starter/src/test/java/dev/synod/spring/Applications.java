@@ -12,19 +12,23 @@ import org.springframework.util.ClassUtils;
 /** Small applications with all that the starter configures. */
 public final class Applications {
 
+  /** Sorting auto-configurations reads their class files, and a runner is immutable. */
+  private static final ApplicationContextRunner BARE =
+      new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(configurationsAnd()));
+
+  private static final ApplicationContextRunner WITH_DATA_SOURCE =
+      BARE.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class));
+
   private Applications() {}
 
   /** Without a data source. */
   public static ApplicationContextRunner bare() {
-    return new ApplicationContextRunner()
-        .withConfiguration(AutoConfigurations.of(configurationsAnd()));
+    return BARE;
   }
 
   /** With an H2 database in memory, another for each call of this method. */
   public static ApplicationContextRunner withDatabase() {
-    return bare()
-        .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
-        .withPropertyValues("spring.datasource.url=" + newDatabase());
+    return WITH_DATA_SOURCE.withPropertyValues("spring.datasource.url=" + newDatabase());
   }
 
   /** The URL of a new H2 database in memory, which stays while the JVM does. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.call.Calls;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Integration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
@@ -76,6 +77,7 @@ class CallAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void aDatabaseFailureIsRecognizedUnderSeveralWrappers() {
     Applications.bare()
         .withPropertyValues("synod.calls.db.max-attempts=2", "synod.calls.db.wait-duration=0s")
@@ -102,6 +104,7 @@ class CallAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void aServiceIsFoundByAnySettingAndByItsRelaxedName() {
     Applications.bare()
         .withPropertyValues("synod.calls.oldbank.inOwnThreads=true")
@@ -146,6 +149,7 @@ class CallAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void attemptsRunInTheCallingThreadUnlessTheSettingsSayOtherwise() {
     Applications.bare()
         .withPropertyValues(
@@ -161,6 +165,7 @@ class CallAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void aServiceWithoutSettingsIsRefusedWithTheNamesOfTheOthers() {
     Applications.bare()
         .withPropertyValues("synod.calls.stock.deadline=2s", "synod.calls.bank.deadline=2s")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.election.LeaderElection;
 import dev.synod.patterns.election.LeaderWork;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Integration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -54,6 +55,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void workThatIgnoresItsInterruptHoldsUpNeitherTheEndNorOthersAndStillLeads() {
     Semaphore began = new Semaphore(0);
     Semaphore mayEnd = new Semaphore(0);
@@ -101,6 +103,7 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void whoStandsByHandIsOutOfOfficeWhenItsContextHasClosed() {
     ApplicationContextRunner instances = Applications.withDatabase();
     instances.run(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.idempotency.Hotel.Desk;
+import dev.synod.testing.Integration;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -19,6 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Methods with a key expression, and the callbacks that Spring runs after a commit. */
+@Integration
 class AfterCommitTest {
 
   private static ConfigurableApplicationContext application;

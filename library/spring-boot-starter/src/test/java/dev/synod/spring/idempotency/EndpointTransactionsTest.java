@@ -8,6 +8,7 @@ import dev.synod.patterns.idempotency.http.IdempotentHttp;
 import dev.synod.spring.idempotency.Hotel.Desk;
 import dev.synod.spring.idempotency.Hotel.Guest;
 import dev.synod.spring.idempotency.Hotel.Guests;
+import dev.synod.testing.Integration;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -55,6 +56,7 @@ import reactor.core.publisher.Mono;
 
 /** Endpoints with JPA, open-in-view and a tenant header, on PostgreSQL. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Integration
 class EndpointTransactionsTest {
 
   private static ConfigurableApplicationContext application;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.testing.Integration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 /** What cannot be idempotent is refused at the start, and not when the first customer comes. */
+@Integration
 class IdempotentMethodsTest {
 
   private static final WebApplicationContextRunner WITHOUT_DATABASE =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.testing.Integration;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -320,6 +321,7 @@ class StartupChecksTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
+  @Integration
   void theReasonIsNamed(Class<?> bean) {
     String reason = bean.getAnnotation(Fails.class).value();
     if (bean.isAnnotationPresent(RestController.class)) {
@@ -342,6 +344,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Integration
   void aTenantHeaderIsAcceptedWithAResolverOrWithAuthentication() {
     WebApplicationContextRunner invoices = WEB.withBean(TenantInHeader.class);
     invoices
@@ -370,6 +373,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Integration
   void anInstanceThatCannotBeProxiedFails() {
     withTransactions()
         .withInitializer(context -> context.getBeanFactory().registerSingleton("raw", new Valid()))
@@ -378,6 +382,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Integration
   void webFluxIsRejectedButAControllerWithoutAServerIsNot() {
     new ReactiveWebApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(Applications.configurationsAnd()))

@@ -8,6 +8,7 @@ import dev.synod.patterns.lease.ClaimResult;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,7 @@ class JobNamesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "lock/"})
+  @Integration
   void aJobThatAnEarlierReleaseHasTakenIsSkipped(String prefix) {
     withOrders(() -> runs.add("orders"))
         .run(instance -> {
@@ -114,6 +116,7 @@ class JobNamesTest {
   }
 
   @Test
+  @Integration
   void anEarlierReleaseGetsNeitherTheLockNorTheTurnOfARunningJob() {
     List<ApplicationContext> context = new ArrayList<>();
     withOrders(() -> runs.add("lock " + earlierReleaseGets(context.getFirst(), "lock/" + FORMER)))
@@ -128,6 +131,7 @@ class JobNamesTest {
   }
 
   @Test
+  @Integration
   void aFailedJobCanBeCalledAgainByHandButASuccessfulOneIsSkipped() {
     withOrders(
             () -> {
@@ -194,6 +198,7 @@ class JobNamesTest {
   }
 
   @Test
+  @Integration
   void aSelfInvocationFailsTheStartupButACallThroughTheProxyDoesNot() {
     Applications.withDatabase()
         .withBean(CallsItself.class)

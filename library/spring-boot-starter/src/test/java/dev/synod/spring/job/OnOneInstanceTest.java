@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.testing.Integration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -112,6 +113,7 @@ class OnOneInstanceTest {
   }
 
   @Test
+  @Integration
   void aScheduleMayBeAnExpression() {
     Applications.withDatabase()
         .withUserConfiguration(Scheduling.class)
@@ -125,6 +127,7 @@ class OnOneInstanceTest {
   }
 
   @Test
+  @Integration
   void whileOneIsAtWorkNoOtherBegins() {
     Ledger ledger = new Ledger();
     ApplicationContextRunner instances = instances(ledger);
@@ -148,6 +151,7 @@ class OnOneInstanceTest {
   }
 
   @Test
+  @Integration
   void aJobThatTakesTooLongIsInterruptedAndAnotherMayBegin() {
     Ledger ledger = new Ledger();
     ApplicationContextRunner instances = instances(ledger);

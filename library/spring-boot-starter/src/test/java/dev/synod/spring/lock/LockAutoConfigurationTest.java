@@ -14,6 +14,7 @@ import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,7 @@ class LockAutoConfigurationTest {
   }
 
   @Test
+  @Integration
   void whatClosesGivesItsLocksBack() {
     ApplicationContextRunner instances = Applications.withDatabase();
     instances.run(first ->
@@ -112,6 +114,7 @@ class LockAutoConfigurationTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
+  @Integration
   void aFailedStartSaysWhatAndWhereAndWhatToDo(CapturedOutput output) {
     SpringApplication shop = new SpringApplication(Shop.class);
     shop.setWebApplicationType(org.springframework.boot.WebApplicationType.NONE);

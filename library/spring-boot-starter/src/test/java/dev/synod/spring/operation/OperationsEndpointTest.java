@@ -16,6 +16,7 @@ import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.spring.Applications;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.job.OnOneInstance;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -198,6 +199,7 @@ class OperationsEndpointTest {
   }
 
   @Test
+  @Integration
   void thereIsNoEndpointUnlessTheSettingsAllowIt() throws Exception {
     start();
 
@@ -262,6 +264,7 @@ class OperationsEndpointTest {
   }
 
   @Test
+  @Integration
   void readOnlyAccessAllowsNoDecisionAndHidesKeys() throws Exception {
     start("management.endpoint.synod.access=read-only");
     order("17");
@@ -298,6 +301,7 @@ class OperationsEndpointTest {
   }
 
   @Test
+  @Integration
   void aRetryOfARequestMarkedAsDoneIsToldSoAndDoesNotRun() throws Exception {
     start(ALLOWED, NO_ROLE);
     assertThat(pay().statusCode()).isEqualTo(500);
@@ -319,6 +323,7 @@ class OperationsEndpointTest {
   }
 
   @Test
+  @Integration
   void withARoleAndNoAuthenticationNobodyHasAccess() throws Exception {
     start(ALLOWED, "synod.operations.role=OPERATOR");
     JsonNode any = JsonMapper.shared().createObjectNode().put("key", "saga/a/1").put("token", "1");

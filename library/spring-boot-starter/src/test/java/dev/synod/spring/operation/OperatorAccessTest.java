@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,7 @@ class OperatorAccessTest {
             + ",management.endpoints.web.exposure.exclude=synod,spring.jmx.enabled=true"
             + ",management.endpoints.jmx.exposure.include=*"
       })
+  @Integration
   void withoutWriteAccessOverHttpNoRoleIsNeeded(String settings) {
     exposed(new WebApplicationContextRunner())
         .withPropertyValues(settings.split(",", -1))
@@ -76,6 +78,7 @@ class OperatorAccessTest {
   }
 
   @Test
+  @Integration
   void aReactiveApplicationIsCheckedToo() {
     exposed(new ReactiveWebApplicationContextRunner())
         .withPropertyValues(WRITABLE)
@@ -83,6 +86,7 @@ class OperatorAccessTest {
   }
 
   @Test
+  @Integration
   void aReactiveApplicationHasNoRolesWithoutSpringSecurity() {
     AccessCheck check =
         new AccessCheck(

@@ -11,6 +11,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What health and the operations endpoint show of work that this instance cannot finish. */
+@Integration
 class StalledWorkTest {
 
   private static final Saga<Mail> FIRST =

@@ -7,6 +7,7 @@ import dev.synod.spring.call.CallPolicies;
 import dev.synod.spring.call.CallProperties;
 import dev.synod.spring.request.RequestProperties;
 import dev.synod.spring.task.TaskProperties;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Integration
 class DottedKeysTest {
 
   @Configuration(proxyBeanMethods = false)

@@ -18,7 +18,9 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.Applications;
 import dev.synod.spring.call.CallPolicies;
 import dev.synod.spring.call.CallProperties;
+import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import jakarta.servlet.Filter;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,10 +92,22 @@ class InvalidPropertiesTest {
 
   /** Kafka's client validates its own settings, when the outbox is created, which is never lazy. */
   static Stream<Arguments> allProperties() {
-    return KnownProperty.all().stream()
-        .filter(each -> !each.elements().contains("properties"))
-        .flatMap(each ->
-            badValues(each.type()).stream().map(value -> Arguments.of(nameOf(each), value)));
+    List<KnownProperty> properties =
+        KnownProperty.all().stream()
+            .filter(each -> !each.elements().contains("properties"))
+            .toList();
+    return IntStream.range(0, properties.size())
+        .boxed()
+        .flatMap(position -> casesOf(properties.get(position), position));
+  }
+
+  /** The suite gives each property every third bad value, and its neighbors the other values. */
+  private static Stream<Arguments> casesOf(KnownProperty property, int position) {
+    List<String> values = badValues(property.type());
+    int stride = Math.min(Cases.of(3, 1), values.size());
+    return IntStream.range(0, values.size())
+        .filter(index -> (position + index) % stride == 0)
+        .mapToObj(index -> Arguments.of(nameOf(property), values.get(index)));
   }
 
   private static String nameOf(KnownProperty property) {
@@ -104,6 +119,7 @@ class InvalidPropertiesTest {
   @ParameterizedTest(name = "{0} {index}")
   @MethodSource("allProperties")
   @Integration
+  @Scaled
   void aBadValueIsNamedAtStartupOrWorks(String property, String value) {
     String endpoint = "synod.requests.endpoints[" + KEY + "].";
     lazy()
@@ -207,6 +223,7 @@ class InvalidPropertiesTest {
   }
 
   @Test
+  @Integration
   void theDatabaseNamesATimeoutThatItDoesNotSupport() {
     lazy()
         .withPropertyValues(

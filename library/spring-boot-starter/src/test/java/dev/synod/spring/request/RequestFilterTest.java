@@ -7,6 +7,7 @@ import dev.synod.patterns.call.HttpCalls;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.call.CallInterceptors;
+import dev.synod.testing.Integration;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -275,6 +276,7 @@ class RequestFilterTest {
   }
 
   @Test
+  @Integration
   void byDefaultACallerCannotShortenTheDeadline() {
     servlet("deadline=1s")
         .run(context ->
@@ -324,12 +326,14 @@ class RequestFilterTest {
     "endpoints.a.deadline=1s;endpoints.a.route=/*;"
         + "endpoints.b.deadline=2s;endpoints.b.route=/{id}, match the same requests"
   })
+  @Integration
   void aMistakeFailsTheStartup(String settings, String message) {
     servlet(settings)
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
   }
 
   @Test
+  @Integration
   void webFluxFailsTheStartup() {
     new ReactiveWebApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(RequestAutoConfiguration.class))
@@ -338,6 +342,7 @@ class RequestFilterTest {
   }
 
   @Test
+  @Integration
   void tooFewThreadsOfTomcatAreReportedUnlessTheyAreVirtual(CapturedOutput output) {
     servlet("limit=150;queue=50")
         .withPropertyValues("spring.threads.virtual.enabled=true")

@@ -20,6 +20,7 @@ import dev.synod.patterns.store.MemoryStore;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.Integration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
@@ -104,6 +105,7 @@ class SagaDeploymentTest {
   }
 
   @Test
+  @Integration
   void aShutdownGivesUpAfterTheGracePeriod() {
     CountDownLatch began = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);
@@ -132,6 +134,7 @@ class SagaDeploymentTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Integration
   void aCompensationInAnotherInstanceHasTheMdcAndTraceOfTheRequest(boolean stored) {
     ObservationRegistry observations = ObservationRegistry.create();
     Tracer tracer = tracer(observations);
@@ -205,6 +208,7 @@ class SagaDeploymentTest {
   }
 
   @Test
+  @Integration
   void anAsynchronousReplicaFailsTheStartupUnlessTheRiskIsAccepted() throws Exception {
     Capabilities memory = new MemoryStore(InstantSource.system()).capabilities();
     Capabilities replicated =

@@ -12,6 +12,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.StartRefusedException;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
@@ -132,6 +133,7 @@ class RecurringTest {
   }
 
   @Test
+  @Integration
   void anInstanceWithoutWorkersStoresNoSchedule() {
     Applications.withDatabase()
         .withBean(Valid.class)
@@ -143,6 +145,7 @@ class RecurringTest {
   }
 
   @Test
+  @Integration
   void aDatabaseWithoutTheUpgradeFailsTheStartup() {
     String url = Applications.newDatabase();
     Applications.withDatabase()
@@ -189,6 +192,7 @@ class RecurringTest {
   }
 
   @Test
+  @Integration
   void anEndBeforeTheStartFailsTheStartup() {
     Applications.withDatabase()
         .withBean(Backward.class)
@@ -300,6 +304,7 @@ class RecurringTest {
   }
 
   @Test
+  @Integration
   void twoMethodsWithOneNameFailTheStartup() {
     Applications.withDatabase()
         .withBean("first", Valid.class)

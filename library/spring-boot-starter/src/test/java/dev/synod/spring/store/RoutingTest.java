@@ -12,6 +12,7 @@ import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.stores.postgres.PostgresSchema;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -58,6 +59,7 @@ class RoutingTest {
   }
 
   @Test
+  @Integration
   void locksSagasJobsAndLeadersOfATenantAreInTheChosenDatabase() {
     Services.Patterns.in(Services.on(new LazyConnectionDataSourceProxy(router)))
         .withPropertyValues("synod.store.data-source=dataSource")
@@ -105,6 +107,7 @@ class RoutingTest {
   }
 
   @Test
+  @Integration
   void aGuardedStepIsRecordedInTheTenantsDatabase() {
     Services.on(router)
         .withPropertyValues("synod.store.data-source=dataSource")
@@ -118,6 +121,7 @@ class RoutingTest {
   }
 
   @Test
+  @Integration
   void aRouterToAReadReplicaNeedsNoSetting() {
     tenant.setConnectionInitSql("set default_transaction_read_only = on");
     DataSource replicaByDefault = new LazyConnectionDataSourceProxy(Services.router(tenant, main));
@@ -129,6 +133,7 @@ class RoutingTest {
   }
 
   @Test
+  @Integration
   void theStoreDoesNotJoinTheCallersTransactionThroughAProxy() {
     DataSource proxy =
         new TransactionAwareDataSourceProxy(new DriverManagerDataSource(main.getJdbcUrl()));
@@ -149,6 +154,7 @@ class RoutingTest {
   }
 
   @Test
+  @Integration
   void routingThatCannotBeSeenAtStartupFailsTheCall() {
     DataSource custom =
         new DelegatingDataSource(main) {
@@ -167,6 +173,7 @@ class RoutingTest {
   }
 
   @Test
+  @Integration
   void aWriteDuringATransactionDoesNotBypassARouterOfUnknownClass() {
     PostgresSchema.create(tenant);
     Services.on(Services.hiddenRouter(main, tenant))

@@ -16,6 +16,7 @@ import dev.synod.patterns.store.MemoryStore;
 import dev.synod.spring.Applications;
 import dev.synod.spring.store.Services.Order;
 import dev.synod.spring.task.TaskWorkers;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.time.Duration;
@@ -96,6 +97,7 @@ class SagaQueuesTest {
   }
 
   @Test
+  @Integration
   void withoutAUsableTableOrdinarySagasRunAndStartSaysWhatIsMissing() {
     assertRunsAsBefore(Applications.bare(), "there is no DataSource bean");
     assertRunsAsBefore(
@@ -131,6 +133,7 @@ class SagaQueuesTest {
   }
 
   @Test
+  @Integration
   void theFirstStartCreatesTheTableAndARunningInstanceFindsIt() {
     ApplicationContextRunner runner =
         Services.on(new DelegatingDataSource(main)).withUserConfiguration(Plain.class);

@@ -15,6 +15,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.stores.postgres.PostgresSchema;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -67,6 +68,7 @@ class SchemaTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
+  @Integration
   void aNamespaceInADatabaseIsReportedAndHidesNoEntries(CapturedOutput log) {
     service().run(application -> store(application).apply(claim("saga")));
 
@@ -80,6 +82,7 @@ class SchemaTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
+  @Integration
   void aUrlOverridesTheFileOfAnotherProfile(CapturedOutput log) {
     assertRefused(service("file=missing", "create-schema=false", "url=other://a"), "other://a");
 
@@ -98,6 +101,7 @@ class SchemaTest {
   }
 
   @Test
+  @Integration
   void aMoveToASchemaCopiesTheEntriesOnceAndKeepsTokensIncreasing() {
     long floor = Long.MAX_VALUE / 2;
     service().run(application -> store(application).apply(claim("saga")));
@@ -120,6 +124,7 @@ class SchemaTest {
   }
 
   @Test
+  @Integration
   void namingTheDefaultSchemaKeepsItsEntries() {
     service().run(application -> store(application).apply(claim("saga")));
     service("schema=public")
@@ -127,6 +132,7 @@ class SchemaTest {
   }
 
   @Test
+  @Integration
   void settingsWithoutEffectFailAtStartup() {
     assertRefused(service("file=a", "data-source=dataSource"), "are mutually exclusive");
     assertRefused(service("existing-entries=copy"), "without synod.store.schema");
@@ -136,6 +142,7 @@ class SchemaTest {
   }
 
   @Test
+  @Integration
   void missingPrivilegesFunctionsAndTheStepTableFailAtStartup() {
     PostgresSchema.create(database);
     jdbc.execute("create role restricted login; grant select on synod_entry to restricted");
@@ -158,6 +165,7 @@ class SchemaTest {
   }
 
   @Test
+  @Integration
   void anInstanceStartsWhileATransactionHasWrittenToAllTables() throws SQLException {
     service().run(application -> assertThat(application).hasNotFailed());
     try (Connection open = database.getConnection();

@@ -17,6 +17,7 @@ import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.task.TaskWorkers;
 import dev.synod.stores.h2.H2Tasks;
+import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
@@ -107,6 +108,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void tasksWithoutADataSourceOrATableFailTheStartup() {
     assertRefused(Applications.bare().withBean(Handler.class), "there is no DataSource bean");
     assertRefused(
@@ -143,6 +145,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void theListenerReturnsItsConnectionBeforeThePoolCloses() {
     AtomicInteger borrowedAtClose = new AtomicInteger(-1);
     HikariDataSource pool =
@@ -175,6 +178,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void tasksJoinAManagerThatWrapsTheDataSourceItself() {
     Applications.bare()
         .withBean(DataSource.class, () -> main)
@@ -186,6 +190,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void tasksStayInTheApplicationsDatabaseWhereverTheLocksAre() {
     withTasks(main)
         .withBean("locks", DataSource.class, () -> other)
@@ -197,6 +202,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void aTransactionalHandlerNeedsAManagerForTheDatabaseOfTheTasks() {
     assertRefused(
         withTasks(main)
@@ -206,6 +212,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void aTenantsTransactionIsRejectedEvenIfItsDatabaseHasTheTable() {
     H2Tasks.createSchema(other);
     withTasks(Services.router(main, other))
@@ -226,6 +233,7 @@ class TaskDatabaseTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
+  @Integration
   void aTenantsTaskIsReportedBehindARouterOfUnknownClass(CapturedOutput output) {
     H2Tasks.createSchema(other);
     withTasks(Services.hiddenRouter(main, other))
@@ -242,6 +250,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void withoutAutoCommitATaskCommitsUnlessTheCallersChangesWouldNot() {
     main.setAutoCommit(false);
     withTasks(main)
@@ -260,6 +269,7 @@ class TaskDatabaseTest {
   }
 
   @Test
+  @Integration
   void withAReactiveManagerTasksNeedAJdbcTransaction() {
     Object reactive =
         Proxy.newProxyInstance(

@@ -11,6 +11,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.spring.Applications;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -62,6 +63,7 @@ class TransactionalStoreTest {
   }
 
   @Test
+  @Integration
   void itIsInTheDatabaseIfLocksAreInAnotherDatabase() {
     Applications.withDatabase()
         .withBean(
@@ -71,6 +73,7 @@ class TransactionalStoreTest {
   }
 
   @Test
+  @Integration
   void itForgetsWhatIsOverAlsoIfLocksAreElsewhere() {
     Applications.withDatabase()
         .withBean(CoordinationStore.class, () -> new MemoryStore(InstantSource.system()))

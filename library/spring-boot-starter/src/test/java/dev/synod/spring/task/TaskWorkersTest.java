@@ -7,6 +7,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.testing.Integration;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
@@ -128,6 +129,7 @@ class TaskWorkersTest {
   }
 
   @Test
+  @Integration
   void aHandlerThatExceedsTheShutdownTimeoutIsInterruptedAndRunsAfterARestart() {
     application()
         .withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms")
@@ -146,6 +148,7 @@ class TaskWorkersTest {
   }
 
   @Test
+  @Integration
   void handlersKeepTheProcessAliveUntilTheContextCloses() {
     Set<Thread> before = threads("synod-tasks");
     application()
@@ -160,6 +163,7 @@ class TaskWorkersTest {
   }
 
   @Test
+  @Integration
   void handlersThatRegisterAfterTheStartupKeepTheProcessAliveToo() {
     Set<Thread> before = threads("synod-tasks");
     Applications.withDatabase()
@@ -196,6 +200,7 @@ class TaskWorkersTest {
   }
 
   @Test
+  @Integration
   void handlersRunWithTheApplicationsClassLoader() throws Exception {
     try (URLClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
       application()
@@ -209,6 +214,7 @@ class TaskWorkersTest {
   }
 
   @Test
+  @Integration
   void lazyInitializationDoesNotSkipHandlers() {
     application()
         .withUserConfiguration(Unreferenced.class)
@@ -225,6 +231,7 @@ class TaskWorkersTest {
   }
 
   @Test
+  @Integration
   void aHandlerCanBeRegisteredAfterTheStartup() {
     Applications.withDatabase()
         .run(application -> {

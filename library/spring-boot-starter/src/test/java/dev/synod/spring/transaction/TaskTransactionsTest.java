@@ -13,6 +13,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Await;
 import dev.synod.stores.postgres.PostgresTaskSchema;
+import dev.synod.testing.Integration;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -117,6 +118,7 @@ class TaskTransactionsTest {
   }
 
   @Test
+  @Integration
   void aTaskIsNotStoredInTheTableOfAHibernateTenant() {
     try (Shop shop = Shop.start(Tenants.class)) {
       PostgresTaskSchema.create(shop.database("payments"));
@@ -345,6 +347,7 @@ class TaskTransactionsTest {
   }
 
   @Nested
+  @Integration
   class OnJpa extends Contract {
 
     @Override

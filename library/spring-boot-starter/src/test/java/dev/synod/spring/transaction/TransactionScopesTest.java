@@ -14,6 +14,7 @@ import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
@@ -30,6 +31,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Patterns that run after a Spring transaction, inside each other, or in a child context. */
+@Integration
 class TransactionScopesTest {
 
   private static final StepKey KEY = new StepKey("order", "17", "reserve");

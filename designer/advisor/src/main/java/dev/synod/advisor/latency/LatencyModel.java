@@ -40,10 +40,6 @@ public final class LatencyModel {
 
   private final double diskReach;
   private final double diskStep;
-  private final Distribution disk;
-
-  /** The same as a part of a quorum. */
-  private final Distribution ownDisk;
 
   private final Map<String, Distribution> kept = new HashMap<>();
   private final Map<Clients, Distribution> clientTrips = new HashMap<>();
@@ -74,8 +70,18 @@ public final class LatencyModel {
     Delay fsync = environment.fsync();
     diskReach = 3 * fsync.quantile(1 - Queueing.BEYOND);
     diskStep = (diskReach + (fitting ? 0 : 2 * longestReach()) + 1) / diskPoints;
-    disk = Queueing.groupCommit(fsync, traffic.syncs() * 1e-9, diskStep, diskPoints);
-    ownDisk = fitted(disk);
+  }
+
+  /** The time until a write is on a disk. It is costly, and a model for reads never needs it. */
+  private Distribution disk() {
+    double perNano = traffic.syncs() * 1e-9;
+    return keep(
+        "disk", () -> Queueing.groupCommit(environment.fsync(), perNano, diskStep, diskPoints));
+  }
+
+  /** The time of {@link #disk} as a part of a quorum. */
+  private Distribution ownDisk() {
+    return keep("own disk", () -> fitted(disk()));
   }
 
   private double longestReach() {
@@ -96,14 +102,14 @@ public final class LatencyModel {
     return switch (task) {
       case CONFIRM, READ -> answers(coordinator, others, quorum);
       case STORE -> commit(acknowledgements(coordinator, others), quorum);
-      case SHIP -> quorum == 1 ? ownDisk : shipped(acknowledgements(coordinator, others), quorum);
+      case SHIP -> quorum == 1 ? ownDisk() : shipped(acknowledgements(coordinator, others), quorum);
       case AGREE -> agreed(coordinator, others, quorum);
     };
   }
 
   /** The coordinator's disk works while the others do. */
   private Distribution commit(List<Distribution> acknowledgements, int quorum) {
-    acknowledgements.addFirst(ownDisk);
+    acknowledgements.addFirst(ownDisk());
     return Distribution.orderStatistic(acknowledgements, quorum, quorumPoints);
   }
 
@@ -111,7 +117,7 @@ public final class LatencyModel {
   private Distribution shipped(List<Distribution> acknowledgements, int quorum) {
     return Distribution.sum(
         quorumPoints,
-        ownDisk,
+        ownDisk(),
         Distribution.orderStatistic(acknowledgements, quorum - 1, quorumPoints));
   }
 
@@ -130,8 +136,8 @@ public final class LatencyModel {
         () ->
             Distribution.sum(
                 quorumPoints,
-                ownDisk,
-                new PbftPhases(all, this::way, disk, quorumPoints).told(quorum)));
+                ownDisk(),
+                new PbftPhases(all, this::way, disk(), quorumPoints).told(quorum)));
   }
 
   /** One way between two replicas; no time to oneself. */
@@ -248,7 +254,7 @@ public final class LatencyModel {
           Distribution there = Queueing.ordered(out, perNano, step, diskPoints);
           Distribution home =
               back.equals(out) ? there : Queueing.ordered(back, perNano, step, diskPoints);
-          return fitted(there.plus(home, fitting ? disk.on(step, diskPoints) : disk));
+          return fitted(there.plus(home, fitting ? disk().on(step, diskPoints) : disk()));
         });
   }
 

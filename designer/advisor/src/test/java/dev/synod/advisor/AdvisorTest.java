@@ -17,7 +17,9 @@ import dev.synod.design.architecture.Predicted;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Region;
+import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,6 +166,7 @@ class AdvisorTest {
     assertThat(orders.pacelc().elseWriteMs().value()).isPositive();
   }
 
+  @Integration
   @Test
   void threeFailuresNeedSevenVoters() throws Exception {
     Design design =
@@ -364,10 +367,11 @@ class AdvisorTest {
     assertThat(design.environment().basis()).isEqualTo(Basis.ASSUMED);
   }
 
+  @Scaled
   @Test
   @Integration
   void sameRequirementsSameBytesAndTheDocumentStandsAlone() throws Exception {
-    for (String name : Examples.NAMES) {
+    for (String name : Examples.NAMES.subList(0, Cases.of(3, Examples.NAMES.size()))) {
       Design design = Examples.design(name);
       byte[] bytes = DesignDocument.write(design).getBytes(StandardCharsets.UTF_8);
 

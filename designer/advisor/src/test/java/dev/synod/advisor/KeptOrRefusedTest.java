@@ -15,6 +15,7 @@ import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.NamedQuantity;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -162,6 +163,7 @@ class KeptOrRefusedTest {
         .contains("tolerance of 2 failed nodes", "best achievable", "is 1 node");
   }
 
+  @Integration
   @Test
   void copiesThatReturnOldValuesAnswerOnlyWhatMayBeAsOld() throws Exception {
     String seats =
@@ -284,6 +286,7 @@ class KeptOrRefusedTest {
 
   // ---- conflicts
 
+  @Integration
   @Test
   void theValuesThatConflictsNameWork() throws Exception {
     String slow = "nodes: {readsPerSecond: 1000, writesPerSecond: 500}\n";

@@ -6,6 +6,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.ClassDesign.Rejected;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
+import dev.synod.testing.Integration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,7 @@ class StatedReasonsTest {
         .allMatch(each -> each.endsWith("on another engine"));
   }
 
+  @Integration
   @Test
   void nodePricesNeitherAddReplicasNorMoveThePrimaryAwayFromItsClients() throws Exception {
     Design design = Advisor.advise(Examples.read(TWO_SITES), "test");

@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Variant;
 import dev.synod.design.architecture.Variant.Change;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -75,6 +76,7 @@ class VariantsTest {
         .containsExactly(Objects.requireNonNull(expected.costPerMonth()).value());
   }
 
+  @Integration
   @Test
   void aVariantThatMissesAnotherRequirementHasNoPrice() throws Exception {
     String keys = "slo: {write: 100ms}, durability: {rpoSeconds: {region: 60}}";

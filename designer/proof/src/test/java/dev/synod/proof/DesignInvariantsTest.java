@@ -15,6 +15,7 @@ import dev.synod.prover.run.HistoryProperty;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import dev.synod.prover.run.RunSpec;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -112,6 +113,7 @@ class DesignInvariantsTest {
   }
 
   /** The store refuses inserts and deletes whose clients have read too early. */
+  @Integration
   @Test
   void insertsOfChildrenRaceWithDeletesOfTheirParent() {
     List<Call> transactions = transactions("foreign-key");
@@ -123,6 +125,7 @@ class DesignInvariantsTest {
         .anyMatch(answer -> answer.startsWith("[nil, ["));
   }
 
+  @Integration
   @Test
   void depositsRaceAmongTransfersAndReadsOfAllAccounts() {
     List<Call> transactions = transactions("sum");

@@ -142,6 +142,7 @@ class InvariantsSimulationTest {
     assertThat(((Witness.OfCalls) witness).calls()).hasSize(2);
   }
 
+  @Integration
   @ParameterizedTest
   @MethodSource("kinds")
   void anAsynchronousFailoverViolatesIt(String type, String words) {
@@ -154,6 +155,7 @@ class InvariantsSimulationTest {
     assertViolated(lastWriterWins(), 0, type, words);
   }
 
+  @Integration
   @ParameterizedTest
   @MethodSource("kinds")
   void aCheckByAStaleReadViolatesIt(String type, String words) {

@@ -16,6 +16,7 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Design;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,11 +86,13 @@ class MachineryPlacesTest {
         });
   }
 
+  @Integration
   @Test
   void machinesInEachZoneAreEnough() {
     assertThat(violation(ZONES, FEW_SEEDS)).isEmpty();
   }
 
+  @Integration
   @Test
   void coordinatorsBesideTheCopiesAreEnough() {
     assertThat(violation(List.of(), FEW_SEEDS)).isEmpty();

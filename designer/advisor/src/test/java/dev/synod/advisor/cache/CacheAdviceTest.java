@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.ReadCache;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,7 @@ class CacheAdviceTest {
         .get(region);
   }
 
+  @Integration
   @Test
   void aDemandedCacheIsNoReasonToCacheAnotherDataClass() throws Exception {
     Design design =
@@ -294,6 +296,7 @@ class CacheAdviceTest {
     assertThat(caches(design)).extracting(Deployment::engine).containsExactly(engine);
   }
 
+  @Integration
   @Test
   void theCacheCountsTowardTheBudget() throws Exception {
     double dollars = dollars(design(MANAGED, ON_REDIS));

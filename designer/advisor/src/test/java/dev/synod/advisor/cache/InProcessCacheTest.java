@@ -13,6 +13,7 @@ import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.architecture.ReadCache.Change;
 import dev.synod.design.architecture.ReadCache.Variant;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,7 @@ class InProcessCacheTest {
         .satisfies(conflict -> assertThat(conflict.requirements()).containsExactly("readCache"));
   }
 
+  @Integration
   @Test
   void bothKindsCanBeDemandedAndAreNoReasonToCacheAThirdDataClass() throws Exception {
     String few = "reads: 100, writes: 5, staleness: 60s";
@@ -220,6 +222,7 @@ class InProcessCacheTest {
     assertThat(cache(design).latency().getFirst().p999Ms()).isGreaterThan(1);
   }
 
+  @Integration
   @Test
   void theBestAchievableLatencyIsThatWithACache() throws Exception {
     Design.Conflict conflict = clients(1, 20_000).conflicts().getFirst();

@@ -54,14 +54,18 @@ class ImpossibilityTheoremsTest {
             new String[] {"archive", "mustStayIn: [EU]", "mustStayIn: [EU, US]"},
             new String[] {"archive", "rpoSeconds: {region: 0}, ", ""},
             new String[] {"profile", "us-west: 50, eu-west: 50", "us-west: 50"});
-    String text = Files.readString(Path.of("../../examples/infeasible/requirements.yaml"));
+    // The fifth conflict has its own test, and the search for its nearest design takes long.
+    String metered = "slo: {write: {p99Ms: 40}}\n    durability: {nodeFailures: 1}";
+    String text =
+        Files.readString(Path.of("../../examples/infeasible/requirements.yaml"))
+            .replace(metered, metered.replace("40", "400"));
     for (String[] edit : edits) {
       assertThat(text).contains(edit[1]);
       Design design = Examples.decide(Examples.read(text.replace(edit[1], edit[2])));
       assertThat(design.conflicts())
           .as(edit[2])
           .extracting(Conflict::id)
-          .hasSize(4)
+          .hasSize(3)
           .doesNotContain(edit[0]);
     }
   }

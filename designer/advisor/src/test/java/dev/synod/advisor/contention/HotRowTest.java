@@ -17,6 +17,7 @@ import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.KeyLimits;
+import dev.synod.testing.Integration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -191,6 +192,7 @@ class HotRowTest {
     assertThat(notices(busy)).contains("Warning: the hottest row of `seats`", "90% of its limit");
   }
 
+  @Integration
   @Test
   void aLatencyObjectiveThatTheWaitBreaksIsInfeasible() throws Exception {
     String slo = COUNTER + ", slo: {write: {p99Ms: 50}}";

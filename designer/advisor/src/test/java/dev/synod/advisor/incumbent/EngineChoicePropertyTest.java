@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Scaled
+@Integration
 class EngineChoicePropertyTest {
   private static final List<String> PLAIN = List.of("first", "second");
   private static final List<String> SUGGESTIVE =
@@ -32,13 +33,17 @@ class EngineChoicePropertyTest {
     return LongStream.range(0, Long.getLong("synod.seeds", Cases.of(1, 2) * RandomSystem.ROUND));
   }
 
+  /** A comparison takes several designs for each seed, so the suite takes every second seed. */
+  static LongStream seedsOfComparisons() {
+    return seeds().filter(seed -> seed % Cases.of(2, 1) == 0);
+  }
+
   private static Design design(String yaml) throws Exception {
     return Examples.decide(Examples.read(yaml));
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  @Integration
+  @MethodSource("seedsOfComparisons")
   void renamingChangesNothing(long seed) throws Exception {
     RandomSystem system = RandomSystem.draw(seed);
     List<String> names =
@@ -93,8 +98,7 @@ class EngineChoicePropertyTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  @Integration
+  @MethodSource("seedsOfComparisons")
   void relaxingARequirementMakesNoDesignInfeasibleOrWorse(long seed) throws Exception {
     RandomSystem system = RandomSystem.draw(seed);
     if (design(system.yaml(PLAIN)).design().status() == Status.INFEASIBLE) {

@@ -3,6 +3,7 @@ package dev.synod.advisor.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Integration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
@@ -29,6 +30,7 @@ class ConcurrencyLimitsPropertyTest {
     }
   }
 
+  @Integration
   @Test
   void fewOfThoseLetInWaitTooLongHoweverManyCome() {
     SplittableRandom random = new SplittableRandom(72);

@@ -13,6 +13,7 @@ import dev.synod.design.architecture.Connections;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Predicted.Latency;
+import dev.synod.testing.Integration;
 import org.junit.jupiter.api.Test;
 
 /** Sizing, latency and limits follow from what each operation costs. */
@@ -77,6 +78,7 @@ class OperationCostTest {
     assertThat(utilization(other)).isBetween(0.382, 0.4);
   }
 
+  @Integration
   @Test
   void anExpensiveReadMissesABoundThatIsShorterThanItsExecution() throws Exception {
     Design design =
@@ -93,6 +95,7 @@ class OperationCostTest {
     assertThat(latency(design, Access.READ).p50Ms()).isGreaterThan(90);
   }
 
+  @Integration
   @Test
   void largeValuesTakeTimeToReadAndToSend() throws Exception {
     Design design =
@@ -104,6 +107,7 @@ class OperationCostTest {
     assertThat(latency(design, Access.READ).p50Ms()).isBetween(32.0, 150.0);
   }
 
+  @Integration
   @Test
   void aBoundThatNoLoadMeetsIsNamedEvenIfTheLoadIsTooHigh() throws Exception {
     Design design =

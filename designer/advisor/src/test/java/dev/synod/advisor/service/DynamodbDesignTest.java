@@ -6,6 +6,7 @@ import dev.synod.advisor.Advisor;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Integration;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ class DynamodbDesignTest {
   private static final String EVENTUAL =
       "reads: 100, writes: 10, consistency: eventual, conflict: {semantics: lww}";
 
+  @Integration
   @ParameterizedTest
   @CsvSource({"1min, 5min", "4h, 8h"})
   void clientsInOneRegionGetAPassiveReplicaForARegionalRpo(String rpo, String rto)

@@ -17,6 +17,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
 import dev.synod.engines.catalog.EngineConfiguration.Promotion;
+import dev.synod.testing.Integration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,7 @@ class ServiceTopologyTest {
     assertThat(users.partitions()).allMatch(each -> each.writes().available().isEmpty());
   }
 
+  @Integration
   @Test
   void aStrongWriteDoesNotMeetABoundOfLessThanTwoRoundTrips() throws Exception {
     Design design = acrossTheAtlantic("never: [lost, stale], slo: {write: {p99Ms: 150}}");

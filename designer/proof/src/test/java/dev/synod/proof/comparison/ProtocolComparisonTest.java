@@ -10,6 +10,7 @@ import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Topology;
 import dev.synod.proof.Latencies;
 import dev.synod.prover.scenario.Families;
+import dev.synod.testing.Integration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,7 @@ class ProtocolComparisonTest {
     }
   }
 
+  @Integration
   @Test
   void machinesOfTwiceTheSpeedBearTwiceAsMuch() {
     Machine fast = new Machine(250, 1_000, 125);

@@ -17,6 +17,7 @@ import dev.synod.design.overload.OverloadResult;
 import dev.synod.design.overload.OverloadResult.Effect;
 import dev.synod.design.overload.OverloadResult.Outcome;
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -88,6 +89,7 @@ class PublishedExperimentsTest {
   }
 
   /** Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021, section 2.1. */
+  @Integration
   @Test
   void aRetryStormOutlastsItsCauseUnlessTheLoadOrTheQueueIsSmall() {
     Outcome storm = storm(280, 2, UNLIMITED);
@@ -103,6 +105,7 @@ class PublishedExperimentsTest {
   }
 
   /** Site Reliability Engineering, chapter 22: 5% of the requests hang until the deadline. */
+  @Integration
   @ParameterizedTest
   @CsvSource({"100000, 0.804", "1000, 0.05"})
   void aFewRequestsThatHangTakeAllThreads(double deadlineMs, double errors) {

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.Failure;
 import dev.synod.review.source.Inventory;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -310,6 +312,7 @@ class DumpsTest {
     assertThat(verdict(read(POSTGRES, job))).isEqualTo(expected);
   }
 
+  @Scaled
   @Test
   void noScriptWithoutADestinationCounts() {
     List<String> parts =
@@ -347,7 +350,7 @@ class DumpsTest {
             "exit",
             "timeout ");
     Random random = new Random(69);
-    for (int i = 0; i < 150; i++) {
+    for (int i = 0; i < Cases.of(50, 150); i++) {
       String script =
           random
               .ints(20, 0, parts.size())

@@ -7,7 +7,9 @@ import dev.synod.review.container.SlashPaths;
 import dev.synod.review.source.Documents;
 import dev.synod.review.source.Node;
 import dev.synod.review.source.Sources;
+import dev.synod.testing.Cases;
 import dev.synod.testing.RequiresTool;
+import dev.synod.testing.Scaled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares generated overlays with the official program. {@code -Dcases} sets their number. */
+@Scaled
 class KustomizeComparisonTest {
 
-  private static final int CASES = Integer.getInteger("cases", 12);
+  private static final int CASES = Integer.getInteger("cases", Cases.of(6, 12));
 
   @TempDir Path directory;
 

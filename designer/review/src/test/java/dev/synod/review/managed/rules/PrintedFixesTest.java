@@ -9,6 +9,7 @@ import dev.synod.engines.store.Change;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
 import dev.synod.engines.store.Loss;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * assignments are taken from the words of the fix; {@code fixes.txt} adds only the resources and
  * the values that a fix leaves to the user.
  */
+@Integration
 class PrintedFixesTest {
 
   private static final Pattern ASSIGNMENT =

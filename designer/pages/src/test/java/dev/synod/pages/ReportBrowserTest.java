@@ -14,7 +14,9 @@ import dev.synod.report.CheckedHistory;
 import dev.synod.report.Report;
 import dev.synod.report.SampleEvidence;
 import dev.synod.report.SampleRun;
+import dev.synod.testing.Cases;
 import dev.synod.testing.RequiresTool;
+import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Looks at pages in a real browser. */
 @RequiresTool("chromium")
+@Scaled
 class ReportBrowserTest {
 
   private static final List<String> PAGES =
@@ -57,7 +60,8 @@ class ReportBrowserTest {
         SampleDesign.named("x".repeat(300), "w".repeat(200), "two words ".repeat(40).strip());
     write("design", SampleSimulation.page(shop, SampleSimulation.of(shop)));
     write("long-names", SampleSimulation.page(long_, SampleSimulation.of(long_)));
-    write("large", SampleSimulation.page(SampleLargeDesign.of(10, 30), List.of()));
+    // The regions make the page wide; further data classes only repeat a section.
+    write("large", SampleSimulation.page(SampleLargeDesign.of(10, Cases.of(4, 30)), List.of()));
     write("proof", Report.html(SampleEvidence.violated()));
     write("long-run", Report.html(longRun()));
     write("check", Report.html(SampleEvidence.checked()));
@@ -123,12 +127,16 @@ class ReportBrowserTest {
 
   @ParameterizedTest
   @ValueSource(ints = {390, 1400})
-  void noPageIsWiderThanItsWindow(int width) throws Exception {
+  void noPageIsWiderThanItsWindowOrHasBrowserErrorsOrRequests(int width) throws Exception {
     for (String name : PAGES) {
       browser.show(page(name), width, "light", "screen");
 
       int wide = Integer.parseInt(browser.ask("document.documentElement.scrollWidth"));
       assertThat(wide).as(name).isLessThanOrEqualTo(width);
+      assertThat(browser.complaints()).as(name).isEmpty();
+      assertThat(browser.ask("performance.getEntriesByType('resource').length"))
+          .as(name)
+          .isEqualTo("0");
     }
   }
 
@@ -163,19 +171,6 @@ class ReportBrowserTest {
     String box = "document.querySelector('svg.spacetime').parentElement";
     assertThat(browser.ask(box + ".scrollWidth > " + box + ".clientWidth")).isEqualTo("true");
     assertThat(browser.ask("getComputedStyle(" + box + ").overflowX")).isEqualTo("auto");
-  }
-
-  @Test
-  void pageHasNoBrowserErrorsOrRequests() throws Exception {
-    for (String name : PAGES) {
-      browser.show(page(name), 1280, "light", "screen");
-      browser.ask("document.readyState");
-
-      assertThat(browser.complaints()).as(name).isEmpty();
-      assertThat(browser.ask("performance.getEntriesByType('resource').length"))
-          .as(name)
-          .isEqualTo("0");
-    }
   }
 
   @Test

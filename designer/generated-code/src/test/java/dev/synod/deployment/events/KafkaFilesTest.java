@@ -12,6 +12,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Topic.Source;
 import dev.synod.fixtures.Program;
 import dev.synod.testing.Integration;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.Socket;
@@ -73,8 +74,13 @@ class KafkaFilesTest {
         log.cleaner.dedupe.buffer.size=2097152
         """
             .formatted(address));
+    // The script starts the tool twice for each topic. The first run archives the loaded classes.
     String tool =
-        java("org.apache.kafka.tools.TopicCommand").stream()
+        java(
+                "-XX:+AutoCreateSharedArchive",
+                "-XX:SharedArchiveFile=topics.jsa",
+                "org.apache.kafka.tools.TopicCommand")
+            .stream()
             .map(Escape::shell)
             .collect(Collectors.joining(" "));
     Files.writeString(folder.resolve("kafka-topics.sh"), "#!/bin/sh\nexec " + tool + " \"$@\"\n")
@@ -111,9 +117,16 @@ class KafkaFilesTest {
                 "-XX:-BytecodeVerificationRemote",
                 "-XX:-PrintWarnings",
                 "-cp",
-                System.getProperty("java.class.path")),
+                libraries()),
             Stream.of(arguments))
         .toList();
+  }
+
+  /** The JVM archives no classes if directories precede them on the class path. */
+  private static String libraries() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .filter(entry -> entry.endsWith(".jar"))
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   private static void create(String topic) {

@@ -11,13 +11,19 @@ import dev.synod.inspection.server.Inspection;
 import dev.synod.inspection.server.Replicas;
 import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
+import dev.synod.inspection.sql.ReadingSession;
 import dev.synod.stores.postgres.PostgresReplication;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,8 +198,23 @@ class PostgresStandbysTest {
           && finding.detail() instanceof Finding.Detail.Stopped;
     });
     // The receiver reports that it is streaming during a part of each retry.
-    for (int sample = 0; sample < 30; sample++) {
-      assertThat(outcome(standby, ReplicationChecks.DISCONNECTED)).isEqualTo(Outcome.FOUND);
+    // Such a sample takes two seconds, and the retries keep a core busy, so the samples overlap.
+    try (ExecutorService threads = Executors.newFixedThreadPool(10)) {
+      List<CompletableFuture<Outcome>> samples =
+          Stream.generate(() -> CompletableFuture.supplyAsync(() -> disconnected(standby), threads))
+              .limit(30)
+              .toList();
+      assertThat(samples).map(CompletableFuture::join).containsOnly(Outcome.FOUND);
+    }
+  }
+
+  private static Outcome disconnected(PostgresServer standby) {
+    try (ReadingSession session =
+        new ReadingSession(
+            standby.connect("postgres"), millis -> "set local statement_timeout = " + millis)) {
+      return ReplicationChecks.DISCONNECTED.ask(session).outcome();
+    } catch (SQLException failure) {
+      throw new AssertionError(failure);
     }
   }
 

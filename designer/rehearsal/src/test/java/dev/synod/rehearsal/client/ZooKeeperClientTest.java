@@ -196,6 +196,9 @@ class ZooKeeperClientTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            // Bytecode verification is a large part of the startup time.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
             "-Xmx128m",
             "-Dzookeeper.preAllocSize=1024",
             "-cp",

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -27,12 +28,14 @@ import org.junit.jupiter.api.Assumptions;
 /** A node with the files of a design, at an address of the loopback interface. */
 final class CassandraNode implements AutoCloseable {
 
-  /** What its scripts pass to a JVM of version 17. */
+  /** What its scripts pass to a JVM of version 17, and options for a quick start. */
   private static final List<String> OPTIONS =
       List.of(
           "-Xmx512m",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
           "-Djdk.attach.allowAttachSelf=true",
           "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED",
           "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
@@ -57,6 +60,7 @@ final class CassandraNode implements AutoCloseable {
           "--add-opens=java.base/jdk.internal.util.jar=ALL-UNNAMED",
           "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
           "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED",
+          "-Dcassandra.auth_bcrypt_gensalt_log2_rounds=4",
           "-Dcassandra.ring_delay_ms=100",
           "-Dcassandra.skip_wait_for_gossip_to_settle=0",
           "-Dcassandra.superuser_setup_delay_ms=0");
@@ -67,6 +71,17 @@ final class CassandraNode implements AutoCloseable {
         -keyout server.key -out ca.crt
       cat server.key ca.crt > server.pem
       PATH=.:$PATH sh rackdc.sh > cassandra-rackdc.properties
+      """;
+
+  /** Without a configuration, Logback writes every debug message. */
+  private static final String LOGGING =
+      """
+      <configuration>
+        <appender name="log" class="ch.qos.logback.core.ConsoleAppender">
+          <encoder><pattern>%level %logger{0} %message%n</pattern></encoder>
+        </appender>
+        <root level="WARN"><appender-ref ref="log"/></root>
+      </configuration>
       """;
 
   private final Path folder;
@@ -92,6 +107,7 @@ final class CassandraNode implements AutoCloseable {
             cas_contention_timeout: 30s
             """
                 .formatted(address));
+    write("logback.xml", LOGGING);
     write("hostname", "#!/bin/sh\necho %s\n".formatted(address));
     folder.resolve("hostname").toFile().setExecutable(true);
     write("rackdc.sh", local.text("cassandra/rackdc.sh"));
@@ -131,6 +147,13 @@ final class CassandraNode implements AutoCloseable {
 
   /** Connects as the user that a new node has. */
   CqlSession connect() {
+    // Each attempt to build a session starts a whole driver.
+    program.await(
+        "it listens",
+        () -> {
+          new Socket(address, 9042).close();
+          return true;
+        });
     List<CqlSession> sessions = new ArrayList<>();
     program.await(
         "it answers",

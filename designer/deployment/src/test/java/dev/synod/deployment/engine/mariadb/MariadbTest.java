@@ -8,7 +8,9 @@ import dev.synod.deployment.Sample;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Cases;
 import dev.synod.testing.RequiresTool;
+import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -132,6 +134,7 @@ class MariadbTest {
   }
 
   /** Each value names its key, so one that overwrites another is seen. */
+  @Scaled
   @Test
   void concurrentClientsChangeNoValueButTheirOwnAndLeaveNoGaps() throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
@@ -141,7 +144,7 @@ class MariadbTest {
         clients.add(
             threads.submit(() -> {
               try (Connection connection = server.connect()) {
-                for (int i = 0; i < 200; i++) {
+                for (int i = 0; i < Cases.of(60, 200); i++) {
                   write(connection, random);
                 }
               }

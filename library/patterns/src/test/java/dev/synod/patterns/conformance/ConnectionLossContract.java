@@ -10,6 +10,8 @@ import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 public interface ConnectionLossContract extends StoreUnderTest {
 
-  int INCREMENTS = 40;
+  int INCREMENTS = Cases.of(16, 40);
 
   /** What the store goes through. */
   FaultyProxy proxy();
@@ -100,6 +102,7 @@ public interface ConnectionLossContract extends StoreUnderTest {
   }
 
   @Test
+  @Scaled
   default void underRandomCutsEachIncrementCountsOnce() {
     SplittableRandom random = new SplittableRandom(1);
     long revision = 0;

@@ -38,6 +38,8 @@ final class WorkerProcess implements AutoCloseable {
     command.addAll(
         List.of("-Xmx256m", "-Xshare:auto", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of("-XX:-UsePerfData", "-Xlog:disable", "-Xlog:all=error:stderr"));
+    // Bytecode verification is a large part of the startup time.
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     command.addAll(archive.options());
     command.addAll(List.of("-cp", archive.classPath()));
     command.addAll(main);

@@ -2,7 +2,14 @@ package dev.synod.cli.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.advisor.Advisor;
+import dev.synod.advisor.search.Progress;
 import dev.synod.cli.Synod;
+import dev.synod.design.architecture.Design;
+import dev.synod.design.architecture.DesignDocument;
+import dev.synod.design.document.DocumentException;
+import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
@@ -47,7 +54,7 @@ class DesignReviewPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Integration
-  void aFeasibleDesignViolatesNoRequirement(int seed) throws IOException {
+  void aFeasibleDesignViolatesNoRequirement(int seed) throws IOException, DocumentException {
     SplittableRandom random = new SplittableRandom(seed);
     String engine = ENGINES.get(seed % ENGINES.size());
     String durability;
@@ -71,7 +78,8 @@ class DesignReviewPropertyTest {
 
   @Test
   void aDesignWhoseWritesNoLongerWaitForAReplicaIsViolated() throws IOException {
-    assertThat(design("PostgreSQL", "rpoSeconds: {zone: 0}")).isTrue();
+    String requirements = requirements("PostgreSQL", "rpoSeconds: {zone: 0}").toString();
+    assertThat(Synod.run("design", requirements, "-o", directory + "/out").status()).isZero();
     assertThat(review().status()).isZero();
 
     Path file = directory.resolve("out/design.yaml");
@@ -80,26 +88,34 @@ class DesignReviewPropertyTest {
     assertThat(review().status()).isEqualTo(1);
   }
 
-  private boolean design(String engine, String durability) throws IOException {
-    Path requirements =
-        Files.writeString(
-            directory.resolve("requirements.yaml"),
-            """
-            system: shop
-            regions: [eu-west-1, eu-central-1, eu-west-2]
-            dataClasses:
-              - id: orders
-                engine: %s
-                reads: {eu-west-1: 100}
-                writes: {eu-west-1: 10}
-                storageGb: 1
-                durability: {%s}
-            """
-                .formatted(engine, durability));
-    Synod.Outcome outcome =
-        Synod.run("design", requirements.toString(), "-o", directory.resolve("out").toString());
-    assertThat(outcome.status()).as(outcome.err()).isIn(0, 1, 3);
-    return outcome.status() == 0;
+  private Path requirements(String engine, String durability) throws IOException {
+    return Files.writeString(
+        directory.resolve("requirements.yaml"),
+        """
+        system: shop
+        regions: [eu-west-1, eu-central-1, eu-west-2]
+        dataClasses:
+          - id: orders
+            engine: %s
+            reads: {eu-west-1: 100}
+            writes: {eu-west-1: 10}
+            storageGb: 1
+            durability: {%s}
+        """
+            .formatted(engine, durability));
+  }
+
+  /**
+   * Writes the design, and returns whether it meets all requirements. The assumptions are not
+   * varied, which would take most of the time and change no figure.
+   */
+  private boolean design(String engine, String durability) throws IOException, DocumentException {
+    Requirements requirements = RequirementsReader.read(requirements(engine, durability));
+    Design design = Advisor.advise(requirements, "test", Progress.NONE, 0);
+    Path out = Files.createDirectories(directory.resolve("out"));
+    Files.writeString(out.resolve("design.yaml"), DesignDocument.write(design));
+    return design.design().status() != Design.Status.INFEASIBLE
+        && design.undecided().stream().allMatch(each -> each.usualAnswer() == null);
   }
 
   private Synod.Outcome review() {

@@ -33,15 +33,19 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -228,6 +232,13 @@ class UnitOfWorkTest {
       }
     }
 
+    @PostMapping("/future")
+    CompletableFuture<String> future() {
+      long left = Deadlines.ofJvm().remaining().orElseThrow().toMillis();
+      return new CompletableFuture<String>()
+          .completeOnTimeout("late", left + 5, TimeUnit.MILLISECONDS);
+    }
+
     @PostMapping("/stream")
     StreamingResponseBody stream() {
       return out -> out.write(Deadlines.ofJvm().remaining().isPresent() ? '1' : '0');
@@ -269,6 +280,8 @@ class UnitOfWorkTest {
                 "synod.requests.limit=8",
                 "synod.lock.purpose=efficiency",
                 "synod.requests.deadline=10m",
+                "synod.requests.endpoints.future.route=/future",
+                "synod.requests.endpoints.future.deadline=500ms",
                 "synod.requests.excluded-paths=/bank",
                 "synod.calls.bank.idempotency-key=true",
                 "synod.calls.bank.max-attempts=1",
@@ -390,6 +403,13 @@ class UnitOfWorkTest {
   void theDeadlineFollowsACallableToItsThreadButNotIntoAStream() throws Exception {
     assertThat(post("/minutes").body()).isEqualTo("10");
     assertThat(post("/stream").body()).isEqualTo("0");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aFutureThatOutlastsTheDeadlineIsReported(CapturedOutput output) throws Exception {
+    assertThat(post("/future").body()).isEqualTo("late");
+    assertThat(output.getOut()).containsOnlyOnce("does not reach the threads of a future");
   }
 
   @Test

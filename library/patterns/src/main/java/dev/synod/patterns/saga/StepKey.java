@@ -18,7 +18,11 @@ public record StepKey(String saga, String id, String step) {
         phase.isForward() ? "saga action" : "saga compensation", saga, id, step);
   }
 
-  /** Returns the key as a string that can be sent to other services as an idempotency key. */
+  /**
+   * Returns the key as a string that can be sent to other services as an idempotency key. A
+   * provider that binds a key to one request needs another key for the compensation, such as this
+   * one with the suffix {@code /undo}.
+   */
   @Override
   public String toString() {
     return saga + "/" + id + "/" + step;

@@ -29,6 +29,7 @@ final class RequestKeys {
 
   private final String service;
   private final AtomicBoolean derivedExplained = new AtomicBoolean();
+  private final AtomicBoolean equalReported = new AtomicBoolean();
   private final AtomicBoolean randomExplained = new AtomicBoolean();
 
   /**
@@ -61,6 +62,15 @@ final class RequestKeys {
     CallRecord calls = unit.get();
     String content = service + " " + digest(RequestContent.describe(request, body));
     int earlier = calls.successesOf(content);
+    if (earlier > 0 && equalReported.compareAndSet(false, true)) {
+      LOG.warn(
+          "One {} has sent equal requests to '{}', whose keys therefore depend on their order. If a"
+              + " retry skips one that has succeeded, the service takes the next one for its"
+              + " duplicate, and does not perform it. Set the Idempotency-Key header, or put the"
+              + " item's ID into each request.",
+          calls.identity().getFirst(),
+          service);
+    }
     List<String> fields = new ArrayList<>(calls.identity());
     fields.addAll(List.of(content, Integer.toString(earlier)));
     return new Key(digest(fields).toString(), () -> calls.recordSuccess(content, earlier));

@@ -12,6 +12,7 @@ import jakarta.servlet.DispatcherType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
@@ -99,7 +100,8 @@ public final class RequestAutoConfiguration {
                   new RequestRoutes(properties),
                   excluded(properties, Binder.get(environment)),
                   properties.retryAfter(),
-                  new Failures(meters)));
+                  new Failures(meters),
+                  new AtomicBoolean()));
       registration.setOrder(ORDER);
       registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
       return registration;

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.web.context.request.async.WebAsyncManager;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 
 /**
@@ -39,7 +41,8 @@ record RequestFilter(
     RequestRoutes routes,
     List<Route> excluded,
     Duration retryAfter,
-    Failures failures)
+    Failures failures,
+    AtomicBoolean warnedOfLateResult)
     implements Filter {
 
   @Override
@@ -125,9 +128,11 @@ record RequestFilter(
           .limitCalls(
               Duration.ofNanos(Math.max(0, due - System.nanoTime())),
               () -> {
-                WebAsyncUtils.getAsyncManager(request)
-                    .registerCallableInterceptor(
-                        CallableDeadline.class, new CallableDeadline(UnitOfWork.current()));
+                WebAsyncManager async = WebAsyncUtils.getAsyncManager(request);
+                async.registerCallableInterceptor(
+                    CallableDeadline.class, new CallableDeadline(UnitOfWork.current()));
+                async.registerDeferredResultInterceptor(
+                    LateResultWarning.class, new LateResultWarning(due, warnedOfLateResult));
                 chain.doFilter(request, response);
                 return true;
               });

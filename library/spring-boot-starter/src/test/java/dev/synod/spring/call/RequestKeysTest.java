@@ -131,6 +131,14 @@ class RequestKeysTest {
   }
 
   @Test
+  void equalRequestsOfOneAttemptAreReported(CapturedOutput output) {
+    attempt("1", "{\"item\":1}", "{\"item\":2}");
+    assertThat(output.getOut()).doesNotContain("depend on their order");
+    attempt("1", "{}", "{}", "{}");
+    assertThat(output.getOut()).containsOnlyOnce("depend on their order");
+  }
+
+  @Test
   void aKeyOutsideAUnitIsRandomAndReported(CapturedOutput output) {
     assertThat(key("{}").value()).isNotEqualTo(key("{}").value());
     assertThat(output.getOut()).containsOnlyOnce("'bank' has a random Idempotency-Key");

@@ -8,6 +8,7 @@ import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.spring.Simulated;
 import io.restassured.filter.session.SessionFilter;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +27,12 @@ class BootClientsTest {
 
   private final RestTemplate apache = Transports.named("HttpComponentsClientHttpRequestFactory");
   private int realRedirect;
+
+  /** Groovy starts by waiting for a real thread, on a busy machine for longer than a run may. */
+  @BeforeAll
+  static void startGroovy() throws ClassNotFoundException {
+    Class.forName("org.codehaus.groovy.control.ResolveVisitor");
+  }
 
   @BeforeEach
   void visitOnce() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.checker.MutualExclusion.Hold;
 import dev.synod.core.guarantee.Verdict;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,8 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class MutualExclusionPropertyTest {
 
-  private static final int CASES = 40_000;
+  private static final int CASES = Cases.of(10_000, 40_000);
 
+  @Scaled
   @Test
   void theChecksAgreeWithTheDefinitions() {
     int overlaps = 0;

@@ -19,6 +19,7 @@ import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Integration;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,7 @@ class RecordedHistoriesTest {
     assertThat(checked).isEqualTo(7);
   }
 
+  @Integration
   @Test
   void everyVerdictOnEtcdsAndKnossosHistoriesIsVerified() throws IOException {
     for (Expected expected : table("data/histories/porcupine")) {

@@ -10,6 +10,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Integration;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -234,6 +235,7 @@ class OtherToolsTest {
             file + ":2:34: found enqueue(3), expected a cas-register operation");
   }
 
+  @Integration
   @Test
   void anEdnFileMayBeOneLineOfAnyLength() throws IOException {
     String pair =

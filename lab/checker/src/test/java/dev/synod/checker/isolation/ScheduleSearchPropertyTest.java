@@ -9,6 +9,8 @@ import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -18,9 +20,10 @@ import org.junit.jupiter.api.Test;
  * The search by itself, without what makes it fast and leaves it little to do: it finds an order
  * exactly where there is one.
  */
+@Scaled
 class ScheduleSearchPropertyTest {
 
-  private static final int HISTORIES = 2_500;
+  private static final int HISTORIES = Cases.of(800, 2_500);
   private static final List<Isolation> LEVELS =
       List.of(
           Isolation.PREFIX,
@@ -48,7 +51,7 @@ class ScheduleSearchPropertyTest {
       }
     }
     assertThat(found).isGreaterThan(HISTORIES / 10);
-    assertThat(impossible).isGreaterThan(50);
+    assertThat(impossible).isGreaterThan(HISTORIES / 50);
     assertThat(corrected).isGreaterThan(found * 9 / 10);
   }
 

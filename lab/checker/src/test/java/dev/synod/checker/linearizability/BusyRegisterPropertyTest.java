@@ -13,6 +13,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 @Scaled
 class BusyRegisterPropertyTest {
 
+  private static final int HISTORIES = Cases.of(1_500, 4_000);
   private static final CasRegister TYPE = new CasRegister(Value.NIL);
   private static final Outcome OK = new Outcome.Ok(Value.TRUE);
 
@@ -36,7 +38,7 @@ class BusyRegisterPropertyTest {
   @Test
   void everyVerdictAgreesWithBruteForce() {
     List<String> explanations = new ArrayList<>();
-    for (long seed = 0; seed < 4_000; seed++) {
+    for (long seed = 0; seed < HISTORIES; seed++) {
       History history = small(seed);
       Verdict verdict = new Linearizability<>(TYPE).check(history, Budget.STANDARD);
       assertThat(verdict instanceof Verdict.Holds)
@@ -47,7 +49,7 @@ class BusyRegisterPropertyTest {
       }
     }
     assertThat(explanations)
-        .hasSizeBetween(200, 3_000)
+        .hasSizeBetween(HISTORIES / 20, HISTORIES * 3 / 4)
         .anyMatch(text -> text.contains("some other value"))
         .noneMatch(text -> text.contains("\0"));
   }
@@ -55,7 +57,7 @@ class BusyRegisterPropertyTest {
   @Test
   void aPartThatIsImpossibleFromAnyStateMakesTheHistoryImpossible() {
     int impossible = 0;
-    for (long seed = 0; seed < 4_000; seed++) {
+    for (long seed = 0; seed < HISTORIES; seed++) {
       History history = small(seed);
       Window window = new Window(new SplittableRandom(seed).nextLong(12));
       BudgetMeter meter = new BudgetMeter(Budget.STANDARD);
@@ -66,7 +68,7 @@ class BusyRegisterPropertyTest {
         assertThat(BruteForce.isLinearizable(history.calls(), TYPE)).as("seed %d", seed).isFalse();
       }
     }
-    assertThat(impossible).isGreaterThan(100);
+    assertThat(impossible).isGreaterThan(HISTORIES / 40);
   }
 
   private static boolean isImpossible(History history, long after, long until) {
@@ -141,6 +143,7 @@ class BusyRegisterPropertyTest {
     assertThat(isImpossible(history, 5, 22)).isFalse();
   }
 
+  @Integration
   @Test
   void aLongHistoryOfManyClientsIsDecidedInFewStepsWithFewCalls() {
     Budget budget = Budget.STANDARD.withSteps(4_000_000);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.synod.prover.run.TinyScenario;
 import dev.synod.prover.run.TinyStore;
 import dev.synod.prover.scenario.Scenario;
+import dev.synod.testing.Integration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -170,6 +171,7 @@ class CampaignTest {
   }
 
   /** The results of all seeds after a slow one are kept until it is done: so there are not many. */
+  @Integration
   @Test
   void noMoreSeedsAreBegunBeyondASlowOneThanItsWindowHolds() {
     CountDownLatch slow = new CountDownLatch(1);
@@ -208,6 +210,7 @@ class CampaignTest {
     throw new AssertionError("seed " + begun.get() + " was begun while seed 0 was not done");
   }
 
+  @Integration
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void whoWaitsForASlowSeedEndsWhenThatOneFailsOrIsStopped(boolean fails) {

@@ -2,6 +2,7 @@ package dev.synod.prover.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.protocol.Family;
 import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
@@ -46,11 +47,18 @@ class ProtocolMutationTest {
     Map<String, Arguments> first = new TreeMap<>();
     for (Family family : families().toList()) {
       for (Mutant mutant : detectable(family).toList()) {
-        String guarantee = family.name() + "/" + mutant.caughtBy().getFirst();
-        first.putIfAbsent(guarantee, Arguments.of(family, mutant));
+        String guarantee = mutant.caughtBy().getFirst();
+        String owner = isOfEveryProtocol(guarantee) ? "all" : family.name();
+        first.putIfAbsent(owner + "/" + guarantee, Arguments.of(family, mutant));
       }
     }
     return List.copyOf(first.values());
+  }
+
+  /** Whether the same code checks this guarantee for all protocols. */
+  private static boolean isOfEveryProtocol(String guarantee) {
+    return guarantee.equals("steps-complete")
+        || Stream.of(Consistency.values()).anyMatch(model -> model.id().equals(guarantee));
   }
 
   @Integration

@@ -17,6 +17,7 @@ import dev.synod.testing.Integration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,10 +32,17 @@ class RaftMutationTest {
     return MutantLibrary.mutants("raft");
   }
 
-  /** In one test, on all cores: a compilation takes a fifth of a second. */
-  @Integration
   @Test
-  void theEditsOfEveryMutantApplyAndItCompiles() {
+  void theEditsOfEveryMutantApply() {
+    assertThat(mutants())
+        .hasSizeGreaterThanOrEqualTo(34)
+        .allSatisfy(mutant -> assertThat(COMPILER.edited(mutant)).isNotEmpty());
+  }
+
+  /** In one test, on all cores: a compilation takes a fifth of a second. */
+  @Tag("soak")
+  @Test
+  void everyMutantCompiles() {
     Deployment three =
         new Deployment(
             List.of(new NodeId(0), new NodeId(1), new NodeId(2)), List.of(), 100_000_000, 100);
@@ -43,7 +51,6 @@ class RaftMutationTest {
         mutants().parallelStream().flatMap(mutant -> error(mutant, three).stream()).toList();
 
     assertThat(broken).isEmpty();
-    assertThat(mutants()).hasSizeGreaterThanOrEqualTo(34);
   }
 
   private static Optional<String> error(Mutant mutant, Deployment deployment) {
@@ -80,17 +87,14 @@ class RaftMutationTest {
     "stale-append-truncates, 2000",
     "no-previous-term-check, 2000",
     "follower-read-before-applied, 2000",
-    "sessions-not-in-snapshot, 2000",
     "no-deduplication, 2000",
-    "answers-after-leadership, 2000",
     "acks-cause-appends, 2000",
     "election-timeout-not-random, 2000",
     "checkpoint-drops-tail, 2000",
     "follower-read-ignores-session, 2000",
     "follower-trusts-its-age, 4000",
-    "no-read-index-for-learners, 2000",
     "snapshot-drops-acknowledged-tail, 2000",
-    "rejections-restart-pipelines, 2000",
+    "no-read-index-for-learners, 2000",
     "campaign-judged-by-commit, 2000",
     "idle-leader-steps-down, 2000",
     "transfer-waits-for-a-write, 2000",
@@ -110,6 +114,17 @@ class RaftMutationTest {
 
     assertThat(totals.failure()).as("%s within %d seeds", id, seeds).isNotNull();
     assertThat(mutant.caughtBy()).contains(totals.failure().guarantee());
+  }
+
+  @Tag("soak")
+  @ParameterizedTest
+  @CsvSource({
+    "sessions-not-in-snapshot, 2000",
+    "answers-after-leadership, 2000",
+    "rejections-restart-pipelines, 2000",
+  })
+  void furtherMutantsOfTheseGuaranteesAreCaught(String id, long seeds) {
+    aMutantIsCaughtByAGuaranteeThatOughtToCatchIt(id, seeds);
   }
 
   @Test

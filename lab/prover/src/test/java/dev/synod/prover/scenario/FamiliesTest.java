@@ -11,6 +11,9 @@ import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.run.Run;
 import dev.synod.simulator.fault.FaultMix;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What holds of every protocol that is listed. */
 class FamiliesTest {
 
-  private static final int SEEDS = 6;
+  private static final int SEEDS = Cases.of(3, 6);
   private static final int SOAK_SEEDS = 2_000;
 
   /** Raft has suites of its own. */
@@ -54,6 +57,7 @@ class FamiliesTest {
         .doesNotContain(Consistency.READ_YOUR_WRITES);
   }
 
+  @Scaled
   @ParameterizedTest
   @MethodSource("families")
   void itKeepsWhatItPromisesUnderEveryFault(Family family) {
@@ -74,6 +78,7 @@ class FamiliesTest {
   }
 
   /** The few seeds of the suite would draw only some of the variants. */
+  @Integration
   @ParameterizedTest
   @MethodSource("variants")
   void eachVariantKeepsWhatItPromises(String name, String option, String value) {
@@ -97,6 +102,8 @@ class FamiliesTest {
     }
   }
 
+  @Scaled
+  @Integration
   @Test
   void aPrimaryMayHaveItsLeaseOnOtherMachines() {
     Settings beside = new Settings(new TreeMap<>(Map.of("coordinators", "3")));

@@ -28,6 +28,7 @@ import dev.synod.simulator.fault.MilestoneFault;
 import dev.synod.simulator.network.DelayModel;
 import dev.synod.simulator.network.Network;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,7 @@ class PbftSimulationTest {
         .limit(SEEDS);
   }
 
+  @Integration
   @Test
   void oneMemberThatLiesAtMilestonesBreaksNothing() {
     assertThat(lyingAtMilestones(new SwarmScenario(PBFT, 4, FaultMix.all()), 1))
@@ -92,6 +94,7 @@ class PbftSimulationTest {
         .allMatch(spec -> Run.of(spec).failure() == null);
   }
 
+  @Integration
   @Test
   void twoMembersThatLieAtMilestonesBreakWhatIsPromised() {
     Stream<RunSpec> runs = lyingAtMilestones(twoLiars(FaultMix.parse("equivocation=100")), 2);
@@ -99,6 +102,7 @@ class PbftSimulationTest {
   }
 
   /** Whoever signs for itself alone gains nothing by speaking for others. */
+  @Integration
   @Test
   void forgeryAloneBreaksNothing() {
     assertThat(breaks(twoLiars(FaultMix.parse("forgery=100")))).isFalse();

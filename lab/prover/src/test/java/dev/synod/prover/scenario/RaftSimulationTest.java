@@ -12,6 +12,7 @@ import dev.synod.prover.run.Run;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,7 @@ class RaftSimulationTest {
     assertThat(run(FIVE_NODES, FEW_SEEDS, 2)).isEqualTo(run(FIVE_NODES, FEW_SEEDS, 1));
   }
 
+  @Integration
   @Test
   void aClusterOfThreeHoldsToo() {
     assertHeld(run(THREE_NODES, SEEDS, 2), THREE_NODES, SEEDS);
@@ -84,6 +86,7 @@ class RaftSimulationTest {
   }
 
   /** The other process takes its identity hashes from another source, and compiles otherwise. */
+  @Integration
   @Test
   void seedsRunTheSameWayInAnotherProcess() throws IOException, InterruptedException {
     List<String> options = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2");

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.pattern.Campaigns;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class CallSimulationTest {
 
-  private static final long SEEDS = 30;
+  private static final long SEEDS = Cases.of(15, 30);
 
   @Test
   void everyPromiseHoldsWhateverTheServiceSuffersFrom() {

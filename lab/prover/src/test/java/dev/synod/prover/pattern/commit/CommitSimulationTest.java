@@ -12,17 +12,21 @@ import dev.synod.prover.mutation.Mutant;
 import dev.synod.prover.mutation.MutantCompiler;
 import dev.synod.prover.mutation.MutantLibrary;
 import dev.synod.prover.pattern.Campaigns;
+import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitSimulationTest {
 
-  private static final long SEEDS = 15;
+  private static final long SEEDS = Cases.of(8, 15);
   private static final MutantCompiler COMPILER =
       MutantLibrary.patterns(System.getProperty("java.class.path"));
 
+  @Scaled
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
     PatternScenario scenario = CommitScenario.on(StoreModel.LINEARIZABLE);
@@ -41,17 +45,20 @@ class CommitSimulationTest {
     assertThat(totals.activity().get("undecided")).isPositive();
   }
 
+  @Scaled
+  @Integration
   @Test
   void nothingIsAnsweredThatASynchronousStandbyLacks() {
     Campaigns.assertNothingIsAnsweredThatAStandbyLacks(CommitScenario.on(StoreModel.SYNC), SEEDS);
   }
 
   /** A lost decision is decided again; a lost era leaves what is in doubt to people. */
+  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsDecisions() {
     PatternScenario scenario = CommitScenario.on(StoreModel.ASYNC);
 
-    PatternTotals totals = Campaigns.until(CommitScenario.ONE_END.id(), scenario, 5 * SEEDS);
+    PatternTotals totals = Campaigns.until(CommitScenario.ONE_END.id(), scenario, 75);
 
     assertThat(totals.broken()).containsKey(CommitScenario.ONE_END.id());
   }
@@ -61,16 +68,8 @@ class CommitSimulationTest {
   @ParameterizedTest
   @CsvSource({
     "commits-without-a-vote, one-end, 20",
-    "decision-after-commit, one-end, 50",
-    "forgotten-too-early, one-end, 100",
-    "presumed-commit, one-end, 20",
-    "recovery-forgets-for-others, one-end, 20",
-    "recovery-presumes-for-strangers, one-end, 20",
-    "rolls-back-unwritten, one-end, 20",
-    "unknown-is-rolled-back, one-end, 200",
     "branch-stays-open, nothing-left, 20",
     "era-never-ends, recovered, 50",
-    "long-work-is-given-up, true-report, 400",
     "manual-end-is-hidden, true-report, 20",
   })
   void aMutantIsCaught(String id, String guarantee, long seeds) {
@@ -90,5 +89,21 @@ class CommitSimulationTest {
     assertThat(CommitScenario.on(StoreModel.LINEARIZABLE).run(seed, false).broken())
         .as("the original at seed %d", seed)
         .noneMatch(broken -> broken.guarantee().id().equals(guarantee));
+  }
+
+  @Tag("soak")
+  @ParameterizedTest
+  @CsvSource({
+    "decision-after-commit, one-end, 50",
+    "forgotten-too-early, one-end, 100",
+    "presumed-commit, one-end, 20",
+    "recovery-forgets-for-others, one-end, 20",
+    "recovery-presumes-for-strangers, one-end, 20",
+    "rolls-back-unwritten, one-end, 20",
+    "unknown-is-rolled-back, one-end, 200",
+    "long-work-is-given-up, true-report, 400",
+  })
+  void theOtherMutantsOfTheseGuaranteesAreCaught(String id, String guarantee, long seeds) {
+    aMutantIsCaught(id, guarantee, seeds);
   }
 }

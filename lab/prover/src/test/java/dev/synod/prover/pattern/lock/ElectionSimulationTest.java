@@ -7,6 +7,7 @@ import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +27,7 @@ class ElectionSimulationTest {
     assertThat(totals.activity().get("held")).isGreaterThan(SEEDS * 3);
   }
 
+  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreMakesTwoLeadersUnderDifferentEpochs() {
     PatternScenario scenario = ElectionScenario.on(StoreModel.ASYNC);

@@ -6,11 +6,15 @@ import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Integration;
+import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
+@Scaled
 class SharedLockSimulationTest {
 
-  private static final long SEEDS = 50;
+  private static final long SEEDS = Cases.of(25, 50);
 
   @Test
   void readersAndWritersExcludeEachOtherAndPermitsAreCountedUnderEveryFault() {
@@ -22,6 +26,7 @@ class SharedLockSimulationTest {
     assertThat(totals.activity().get("held")).isGreaterThan(SEEDS * 30);
   }
 
+  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreLetsAWriterInBesideOthers() {
     PatternScenario scenario = SharedLockScenario.on(StoreModel.ASYNC);

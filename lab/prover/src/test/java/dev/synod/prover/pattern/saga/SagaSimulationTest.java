@@ -16,11 +16,19 @@ import org.junit.jupiter.api.Test;
 @Scaled
 class SagaSimulationTest {
 
-  private static final long SEEDS = Cases.of(16, 30);
+  private static final long SEEDS = Cases.of(8, 30);
 
   /** Fewer seeds do not exercise every guarantee. */
   private static final long MANY_SEEDS = 30;
 
+  @Test
+  void everyPromiseHoldsInAFewRuns() {
+    PatternScenario scenario = SagaScenario.on(StoreModel.LINEARIZABLE);
+
+    Campaigns.assertBreaksOnly(scenario, Campaigns.run(scenario, 3));
+  }
+
+  @Integration
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
     PatternScenario scenario = SagaScenario.on(StoreModel.LINEARIZABLE);

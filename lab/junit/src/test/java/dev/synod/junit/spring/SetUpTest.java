@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.simulation.database.Servers;
+import dev.synod.testing.Integration;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -320,10 +321,15 @@ class SetUpTest {
     assertThat(ORIGINAL.queryForList("select n from migrated")).isEmpty();
   }
 
+  @Test
+  void theSetUpOfAClassItsMethodsAndItsNestedClassesRunsOnTheClone() {
+    Launch.allPass(WholeClass.class);
+  }
+
+  @Integration
   @ParameterizedTest
   @ValueSource(
       classes = {
-        WholeClass.class,
         OneMethodWithOwnListeners.class,
         NewContexts.class,
         TwoSimulatedContexts.class,

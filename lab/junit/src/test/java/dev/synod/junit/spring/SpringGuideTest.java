@@ -3,6 +3,7 @@ package dev.synod.junit.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Integration;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java blocks of the guide are the files of a project, whose tests fail as the guide says. */
+@Integration
 class SpringGuideTest {
 
   private static final String METHOD = "sellsTheLastHatOnce";

@@ -22,6 +22,7 @@ import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -81,6 +82,7 @@ class DatabaseStoresTest {
     POOLS.values().forEach(HikariDataSource::close);
   }
 
+  @Integration
   @ParameterizedTest
   @EnumSource
   void leaseThatEndsDuringAPauseLosesAnUpdateUnlessTheWriteIsFenced(Engine engine) {
@@ -104,6 +106,7 @@ class DatabaseStoresTest {
     assertThat(coverage.faults()).containsKey(Fault.CRASH);
   }
 
+  @Integration
   @ParameterizedTest
   @EnumSource
   void committedTaskRuns(Engine engine) {

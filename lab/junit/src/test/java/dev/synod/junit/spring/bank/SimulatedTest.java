@@ -19,19 +19,29 @@ class SimulatedTest {
   @ValueSource(
       strings = {
         "errorResponses",
-        "idsSurviveCrashes",
         "seedsAreIndependent",
         "shedLockForgetsItsRows",
         "crashLosesMemory",
         "crashRunsNoFinally",
-        "jobsFollowVirtualTime",
-        "busyJob",
         "singleTasks",
         "cacheEntriesExpire",
         "synchronousCache"
       })
   void correctCodePasses(String method) {
     Launch.passes(BankCases.class, method);
+  }
+
+  @Integration
+  @ParameterizedTest
+  @ValueSource(strings = {"idsSurviveCrashes", "jobsFollowVirtualTime", "busyJob"})
+  void correctCodePassesInLongRuns(String method) {
+    correctCodePasses(method);
+  }
+
+  @Integration
+  @Test
+  void aFailureNamesTheSkippedRunsOfAnEndlessJob() {
+    faultsAreFound("endlessJob", "skipped although they may have had work");
   }
 
   @Test
@@ -50,7 +60,6 @@ class SimulatedTest {
     "unexpectedErrorResponse, Status expected",
     "noRecovery, draft 0",
     "jobOnEachInstance, paid 2",
-    "endlessJob, skipped although they may have had work",
     "serialOverHttp, no serial order of the requests leaves these rows",
     "staleCache, cache balances.put",
     "synchronizedOnTwoInstances, Bank.java"
@@ -89,6 +98,7 @@ class SimulatedTest {
     faultsAreFound("serialAgainstAJob", "BALANCE is 1");
   }
 
+  @Integration
   @Test
   @WithAgent
   void aMonitorProtectsOneInstanceOnly() {
@@ -96,6 +106,7 @@ class SimulatedTest {
     faultsAreFound("synchronizedOnTwoInstances", "Bank.java");
   }
 
+  @Integration
   @Test
   @WithAgent
   void asynchronousMethodsRunInTheInstanceAndEndWithIt() {

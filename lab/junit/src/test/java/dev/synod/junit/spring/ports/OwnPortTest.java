@@ -8,10 +8,12 @@ import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Also compiled for the oldest Spring Boot, whose module lacks {@code @Integration}. */
 class OwnPortTest {
 
   @Test
@@ -28,6 +30,7 @@ class OwnPortTest {
     Launch.passes(PortCases.class, "addsSerializably");
   }
 
+  @Tag("integration")
   @Test
   @WithAgent
   void theServerReusesItsThreads() {
@@ -35,6 +38,7 @@ class OwnPortTest {
         .hasMessageContaining("the value \"ann\" that ann had left in Store.USER");
   }
 
+  @Tag("integration")
   @Test
   @WithAgent
   void aLostUpdateOfASessionAttributeIsFound() {

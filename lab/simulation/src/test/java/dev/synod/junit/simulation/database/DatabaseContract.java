@@ -15,6 +15,8 @@ import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.testing.Cases;
+import dev.synod.testing.Scaled;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -134,10 +136,11 @@ abstract class DatabaseContract implements OpenConnectionContract, RowsContract 
     assertThat(number(pool, BALANCE)).isEqualTo(100);
   }
 
+  @Scaled
   @Test
   void lockedDepositsSurviveAllFaults() {
     Coverage coverage =
-        Simulation.seeds(20)
+        Simulation.seeds(Cases.of(6, 20))
             .explore(run -> {
               DataSource database = run.jdbc(pool);
               List<Request<?>> requests = new ArrayList<>();

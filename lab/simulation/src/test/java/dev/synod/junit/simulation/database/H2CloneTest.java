@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,6 +51,7 @@ class H2CloneTest extends CloneContract {
     return new String[] {"alter table item add check (n > 1) nocheck"};
   }
 
+  @Integration
   @Test
   void aKillLeavesTheRowsOfAnEmbeddedFile() throws Exception {
     String url = "jdbc:h2:" + directory.resolve("embedded") + ";WRITE_DELAY=0";

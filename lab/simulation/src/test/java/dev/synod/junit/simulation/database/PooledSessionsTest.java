@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Coverage;
 import dev.synod.junit.SimulatedProcess;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -69,12 +70,14 @@ class PooledSessionsTest {
         .noneMatch(caveat -> caveat.contains("borrower") || caveat.contains("interleavings"));
   }
 
+  @Integration
   @Test
   void theSettingOfARoutineReachesAConcurrentRequest() {
     assertThatThrownBy(() -> readerAnd(POOL, ann -> column(ann, "select enter()"), TENANT, ""))
         .hasMessageContaining(LEAK);
   }
 
+  @Integration
   @Test
   void anAdvisoryLockStaysWithItsConnection() {
     String own = "select count(*) from pg_locks where objid = 7 and pid = pg_backend_pid()";
@@ -83,6 +86,7 @@ class PooledSessionsTest {
         .hasMessageContaining(LEAK);
   }
 
+  @Integration
   @Test
   void thePoolRestoresTheSchemaOnlyIfItHasOne() {
     Use change = ann -> ann.setSchema("acme");
@@ -96,6 +100,7 @@ class PooledSessionsTest {
     }
   }
 
+  @Integration
   @Test
   void aRequestCannotRelyOnGettingItsConnectionAgain() {
     assertThatThrownBy(() ->
@@ -113,6 +118,7 @@ class PooledSessionsTest {
         .hasMessageContaining("[tenant]");
   }
 
+  @Integration
   @Test
   void stateThatIsUndonePassesAndIsNamed() {
     Use tidy =
@@ -124,6 +130,7 @@ class PooledSessionsTest {
         .anyMatch(caveat -> caveat.startsWith("which borrower gets the connection after"));
   }
 
+  @Integration
   @Test
   void aWrappedPoolIsNamedAndNoStateReachesTheNextRun() {
     Use first =
@@ -135,6 +142,7 @@ class PooledSessionsTest {
         .anyMatch(caveat -> caveat.startsWith("what `select enter()` leaves for the next"));
   }
 
+  @Integration
   @Test
   void noStateReachesAnotherProcessOrSurvivesACrash() {
     withoutFaults(2)

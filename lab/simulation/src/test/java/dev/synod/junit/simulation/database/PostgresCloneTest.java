@@ -11,6 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -18,6 +19,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Integration
 class PostgresCloneTest extends ServerCloneContract {
 
   private static final String CATALOG =

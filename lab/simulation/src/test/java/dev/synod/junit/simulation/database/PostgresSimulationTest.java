@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.PGConnection;
 
+@Integration
 class PostgresSimulationTest extends DatabaseContract {
 
   private static final String[] SHOP = {
@@ -292,7 +293,6 @@ class PostgresSimulationTest extends DatabaseContract {
   }
 
   @Nested
-  @Integration
   class RealThreads extends RealThreadsContract {
     @Override
     String create(String database) {

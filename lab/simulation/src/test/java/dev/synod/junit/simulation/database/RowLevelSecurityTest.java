@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -112,12 +113,14 @@ class RowLevelSecurityTest {
     }
   }
 
+  @Integration
   @Test
   void forcedPoliciesApplyToTheOwnerOfADisposableDatabase() {
     System.setProperty(InPlace.PROPERTY, "tenants");
     policiesApplyToEachSeed(as("landlord"));
   }
 
+  @Integration
   @Test
   void anApplicationRoleNeedsOnlyTheNameOfTheOwner() {
     assertThatThrownBy(() -> policiesApplyToEachSeed(as("lodger")))
@@ -126,6 +129,7 @@ class RowLevelSecurityTest {
     policiesApplyToEachSeed(as("lodger"));
   }
 
+  @Integration
   @Test
   void aSuperuserMayAssumeTheApplicationRole() {
     try (HikariDataSource pool = new HikariDataSource()) {

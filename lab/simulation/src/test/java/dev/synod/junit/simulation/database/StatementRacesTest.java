@@ -16,6 +16,7 @@ import dev.synod.junit.Coverage;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.simulation.database.DatabaseContract.Use;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -122,6 +123,7 @@ class StatementRacesTest {
         .contains("`select withdraw()`", "`call pay()`");
   }
 
+  @Integration
   @Test
   void theFunctionOfACheckOrADefaultMissesAnotherRow() {
     Set<String> outcomes = new HashSet<>();
@@ -132,6 +134,7 @@ class StatementRacesTest {
     assertThat(outcomes).contains("[ok, ok] [1, 1]", "[ok, ok] [0, 0]");
   }
 
+  @Integration
   @Test
   void anAnonymousBlockActsOnAnOldCheck() {
     Set<String> outcomes = new HashSet<>();
@@ -143,6 +146,7 @@ class StatementRacesTest {
     assertThat(outcomes).containsExactlyInAnyOrder("[ok, ok] [1]", "[ok, ok] [1, 1]");
   }
 
+  @Integration
   @Test
   void aDeferredConstraintFailsTheStatementWhoseCommitChecksIt() {
     Set<String> outcomes = new HashSet<>();
@@ -158,6 +162,7 @@ class StatementRacesTest {
             database, connection -> update(connection, "delete from duty where guard = ?", guard));
   }
 
+  @Integration
   @Test
   void aDeferredTriggerBelongsToTheCommit() {
     Coverage coverage = race(postgres, 2, new HashSet<>(), "table duty", leaving(1), leaving(2));
@@ -181,6 +186,7 @@ class StatementRacesTest {
     return withoutFaults(1).explore(run -> script(run.jdbc(postgres), statements)).caveats();
   }
 
+  @Integration
   @Test
   void theReportNamesTheTimeoutsThatARoutineSets() {
     assertThat(caveatsOf("select hasty()", "select limited()"))
@@ -190,6 +196,7 @@ class StatementRacesTest {
     assertThat(caveatsOf("select unlimited()", "set lock_timeout = '1s'; select 1")).isEmpty();
   }
 
+  @Integration
   @Test
   void aStatementKeepsItsParametersIfItIsSentAgainAfterABatch() {
     Set<String> retried = new HashSet<>();
@@ -223,6 +230,7 @@ class StatementRacesTest {
     }
   }
 
+  @Integration
   @Test
   void anEmptyBatchHasNoWarningsOfTheDividedOneBeforeIt() {
     Set<String> outcomes = new HashSet<>();
@@ -241,6 +249,7 @@ class StatementRacesTest {
     assertThat(outcomes).containsExactlyInAnyOrder("one", "0 null");
   }
 
+  @Integration
   @Test
   void aLaterKeyCanCommitFirst() {
     Set<List<String>> seen = new HashSet<>();
@@ -254,6 +263,7 @@ class StatementRacesTest {
     assertThat(seen).contains(List.of("2"));
   }
 
+  @Integration
   @Test
   void aSubqueryMissesAnUpdateThatItsStatementOverwrites() {
     Set<String> outcomes = new HashSet<>();
@@ -267,6 +277,7 @@ class StatementRacesTest {
     assertThat(coverage.allInterleavings()).isPresent();
   }
 
+  @Integration
   @Test
   void theSearchIsCompleteIfOnlySomeSeedsDivideAWaitingStatement() {
     Use holds = database -> transaction(database, connection -> deposit(connection, 1));
@@ -294,6 +305,7 @@ class StatementRacesTest {
         .anyMatch(caveat -> caveat.contains("a serialization failure in"));
   }
 
+  @Integration
   @Test
   void theReportSaysThatASerializableWriteOfOneRowCanFailBeforeItsCommit() {
     Use delete =
@@ -308,6 +320,7 @@ class StatementRacesTest {
         .anyMatch(caveat -> caveat.contains("a serialization failure in"));
   }
 
+  @Integration
   @Test
   void theReportSaysThatAnUpsertCanLoseItsRowToADelete() {
     Use upsert =
@@ -324,6 +337,7 @@ class StatementRacesTest {
         .anyMatch(caveat -> caveat.contains("a serialization failure in"));
   }
 
+  @Integration
   @Test
   void theReportSaysThatARowCanChangeBeforeALockThatDoesNotWait() {
     Use probe =
@@ -342,6 +356,7 @@ class StatementRacesTest {
     return String.join("\n", race(H2, 4, new HashSet<>(), BALANCES, requests).caveats());
   }
 
+  @Integration
   @Test
   void theReportNamesAStatementThatRanAsOneStepOnlyIfARivalCouldOverlapIt() {
     Use one = sending("update account set balance = 0 where (id = 1 and balance > 0)");

@@ -12,6 +12,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -245,6 +246,7 @@ public interface TaskAdditionContract extends TaskStoreUnderTest {
   }
 
   @Test
+  @Integration
   default void aLargeBatchKeepsItsOrder() {
     List<String> ids = IntStream.range(0, 1_100).mapToObj(n -> "task " + (9_999 - n)).toList();
     add(ids.stream().map(this::task).toArray(NewTask[]::new));

@@ -8,6 +8,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -202,6 +203,7 @@ public interface TaskOrderContract extends TaskStoreUnderTest {
   }
 
   @Test
+  @Integration
   default void aBlockedKeyWithManyTasksDoesNotDelayOthers() {
     add(task("head", "blocked"));
     settle(new Settlement.Dead(claimOnly("head"), true, "broken"));

@@ -10,6 +10,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.testing.Integration;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -115,6 +116,7 @@ public interface TaskPollContract extends TaskStoreUnderTest {
   }
 
   @Test
+  @Integration
   default void aPollStopsClaimingAtSixteenMebibytes() {
     Bytes largest = Bytes.of(new byte[NewTask.MAX_PAYLOAD_BYTES]);
     IntStream.range(0, 17)
@@ -128,6 +130,7 @@ public interface TaskPollContract extends TaskStoreUnderTest {
   }
 
   @Test
+  @Integration
   default void aPollCarriesHundredsOfTheLongestReasons() {
     add(IntStream.range(0, 400).mapToObj(n -> task("" + n)).toArray(NewTask[]::new));
     List<ClaimedTask> claimed = claimAll();

@@ -8,6 +8,7 @@ import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Integration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
@@ -86,6 +87,7 @@ class TaskObservationTest {
   }
 
   @Test
+  @Integration
   void tasksAndTheQueuesOfSagasFollowTheirOwnSettings() {
     for (String off : new String[] {"tasks", "saga"}) {
       Applications.withDatabase()

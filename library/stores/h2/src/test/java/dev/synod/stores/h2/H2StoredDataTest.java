@@ -12,6 +12,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -91,6 +92,7 @@ class H2StoredDataTest {
   }
 
   @Nested
+  @Integration
   class Release43871858 extends Format1 implements StoredTransactionsContract {
     @Override
     public boolean describesRequests() {
@@ -149,6 +151,7 @@ class H2StoredDataTest {
   }
 
   @Nested
+  @Integration
   class Tasks1AfterTheScripts extends Tasks1 {
     @Override
     void upgrade() {
@@ -170,6 +173,7 @@ class H2StoredDataTest {
   }
 
   @Nested
+  @Integration
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
     @Override
     void upgrade() {

@@ -24,6 +24,7 @@ public final class MutantLibrary {
   private static final List<String> PATTERNS =
       List.of(
           "patterns/host",
+          "patterns/work",
           "patterns/store",
           "patterns/lease",
           "patterns/lock",

@@ -71,6 +71,7 @@ class PlacementMovementTest {
   }
 
   @Test
+  @Integration
   void aRingOfManyVirtualNodesMovesTheMinimum() {
     Function<Cluster, Placement> ring = cluster -> new Ring(cluster, 16_384, SEED);
     Movement added = fromTenToEleven(ring);

@@ -8,6 +8,7 @@ import dev.synod.partitioning.assignment.Copysets;
 import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.quality.LossProbability.Basis;
+import dev.synod.testing.Integration;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,6 +156,7 @@ class LossProbabilityTest {
   }
 
   @Test
+  @Integration
   void theCopysetsThatAreMadeAreAsSafeAsPublished() {
     ReplicaSets sets = ReplicaSets.of(5_000, Copysets.sets(Cluster.of(5_000), 3, 10, 1));
     LossProbability probability = sets.lossWith(50, 1);

@@ -99,7 +99,7 @@
                 <echo file="${project.build.directory}/jars" message="${jars} synod-cli-${project.version}.jar" />
                 <!-- The zip file has no sources, so a link to one of them becomes its path in the repository. -->
                 <replaceregexp encoding="UTF-8" flags="g" replace="\1 (`\2` in the source repository)"
-                    match="\[([^\]]+)\]\((?:\.\./)+((?:(?:assistants|build|cli|core|designer|lab|library|mcp)(?=[/)])|CONTRIBUTING\.md)[^)#]*)[^)]*\)">
+                    match="\[([^\]]+)\]\((?:\.\./)+((?:(?:assistants|benchmarks|build|cli|core|designer|lab|library|mcp|tests)(?=[/)])|CONTRIBUTING\.md)[^)#]*)[^)]*\)">
                   <fileset dir="${adapted}" includes="docs/**/*.md,examples/**/*.md" />
                 </replaceregexp>
                 <!-- The scripts of the examples build the libraries, which the zip file already has. -->

@@ -197,6 +197,7 @@ class PostgresStandbysTest {
       return finding.urgency().equals(Urgency.NOW)
           && finding.detail() instanceof Finding.Detail.Stopped;
     });
+    assertThat(outcome(standby, ReplicationChecks.DISCONNECTED)).isEqualTo(Outcome.FOUND);
     // The receiver reports that it is streaming during a part of each retry.
     // Such a sample takes two seconds, and the retries keep a core busy, so the samples overlap.
     try (ExecutorService threads = Executors.newFixedThreadPool(10)) {

@@ -140,15 +140,10 @@ public final class Calls {
   private <T extends @Nullable Object, X extends Exception> T call(
       Attempt<T, X> attempt, int mostAttempts, boolean idempotent) throws X {
     Deadlines deadlines = policy.deadlines();
-    UnitOfWork unit = UnitOfWork.current();
     Caller caller = deadlines.caller();
     AttemptFrame frame = caller.enter();
-    if (!plain || !unit.equals(UnitOfWork.NONE) || policy.recentCalls().isThrottling()) {
-      try {
-        return new RetryLoop(policy, caller, frame, mostAttempts, unit).run(attempt, idempotent);
-      } finally {
-        caller.leave();
-      }
+    if (!plain || UnitOfWork.isEntered() || policy.recentCalls().isThrottling()) {
+      return inLoop(caller, frame, mostAttempts, attempt, idempotent);
     }
     frame.count(policy.recentCalls());
     frame.begin(deadlines.reading(), firstTimeoutNanos);
@@ -161,6 +156,22 @@ public final class Calls {
     policy.end(caller, frame);
     caller.leave();
     return answer;
+  }
+
+  /** Makes a call that needs more than a timeout; separate, so that a plain call stays small. */
+  private <T extends @Nullable Object, X extends Exception> T inLoop(
+      Caller caller,
+      AttemptFrame frame,
+      int mostAttempts,
+      Attempt<T, X> attempt,
+      boolean idempotent)
+      throws X {
+    try {
+      return new RetryLoop(policy, caller, frame, mostAttempts, UnitOfWork.current())
+          .run(attempt, idempotent);
+    } finally {
+      caller.leave();
+    }
   }
 
   /** A separate method, so that the JVM can inline the first attempt. */

@@ -35,6 +35,11 @@ public final class UnitOfWork {
     return unit == null ? NONE : unit;
   }
 
+  /** Returns whether the calling thread is in a unit. */
+  public static boolean isEntered() {
+    return CURRENT.get() != null;
+  }
+
   /** Makes this the unit of the calling thread, until the scope is closed. */
   public Scope enter() {
     UnitOfWork enclosing = CURRENT.get();

@@ -54,12 +54,12 @@
  *
  * <h2>Performance</h2>
  *
- * <p>A successful call without a limit allocates no memory and, outside requests, tasks, saga steps
- * and idempotent actions, does not read the system clock. As a result, a deadline can expire early
- * by up to one eighth of the shortest timeout in the process, or 2 ms if that is longer. After a
- * process pause, a call that was just starting can get the same amount of extra time. The first
- * call on each thread is slower because it registers the thread. One platform thread monitors all
- * deadlines.
+ * <p>A successful call without a limit allocates little memory and, outside requests, tasks, saga
+ * steps and idempotent actions, does not read the system clock. As a result, a deadline can expire
+ * early by up to one eighth of the shortest timeout in the process, or 2 ms if that is longer.
+ * After a process pause, a call that was just starting can get the same amount of extra time. The
+ * first call on each thread is slower because it registers the thread. One platform thread monitors
+ * all deadlines.
  *
  * <p>References: Beyer et al., Site Reliability Engineering, 2016, chapters 21 and 22; Brooker,
  * Exponential Backoff and Jitter, 2015; Dean and Barroso, The Tail at Scale, CACM 2013; Bronson et

@@ -67,10 +67,7 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
         throw new IllegalArgumentException(
             "a %s is read back as a %s".formatted(value.getClass(), copy.getClass()));
       }
-      new ObjectComparison()
-          .firstChange(type.getName(), value, copy, 0)
-          .filter(REPORTED::add)
-          .ifPresent(JsonCodec::report);
+      new ObjectComparison(JsonCodec::report).compare(type.getName(), value, copy, 0);
       return stored;
     } catch (Exception failure) {
       throw new IllegalArgumentException(
@@ -82,6 +79,9 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
 
   /** A change is no error, because the application may have told its mapper to ignore a field. */
   private static void report(String change) {
+    if (!REPORTED.add(change)) {
+      return;
+    }
     SimulationHook.logger(JsonCodec.class.getPackageName())
         .log(
             System.Logger.Level.WARNING,

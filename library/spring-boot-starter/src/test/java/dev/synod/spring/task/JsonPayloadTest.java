@@ -180,14 +180,14 @@ class JsonPayloadTest {
       ResultCodec.ofJson(Hidden.class, mapping).encode(new Hidden().costing(4711));
       ResultCodec.ofJson(Hidden.class, mapping).encode(new Hidden().costing(4712));
       ResultCodec.ofJson(Untyped.class, mapping)
-          .encode(new Untyped(Map.of("n", new BigDecimal("19.90"))));
+          .encode(new Untyped(Map.of("n", List.of(7L, new BigDecimal("19.90")))));
     } finally {
       log.setFilter(null);
     }
-    assertThat(warnings).hasSize(2).noneMatch(warning -> warning.contains("471"));
+    assertThat(warnings).hasSize(3).noneMatch(warning -> warning.contains("471"));
     assertThat(warnings.getFirst()).contains("Hidden.cents is read back with another value");
     assertThat(warnings.getLast())
-        .contains("values[] is written as BigDecimal and read back as Double");
+        .contains("values[][] is written as BigDecimal and read back as Double");
   }
 
   @Test

@@ -365,7 +365,7 @@ final class SagaRun<T> {
         failures.stream()
             .map(failure -> failure.step() + ": " + failure.reason())
             .collect(Collectors.joining("; "));
-    if (caller != null && !first.isPermanent()) {
+    if (caller != null && step instanceof Step.Single && !first.isPermanent()) {
       caller.recordFailure();
     }
     boolean forward = progress.phase() == Phase.FORWARD;

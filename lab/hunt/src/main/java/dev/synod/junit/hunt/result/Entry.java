@@ -26,6 +26,13 @@ public sealed interface Entry extends Serializable {
    */
   record CalledDirectly(Place handler, Called call) implements Entry {}
 
+  /**
+   * No generated request to an endpoint has changed a row.
+   *
+   * @param reason a clause such as "generated requests got status 403"
+   */
+  record NotGenerated(String operation, String reason) implements Entry {}
+
   /** A call that can be repeated has written these tables. */
   record Wrote(String operation, List<String> tables) implements Entry {}
 

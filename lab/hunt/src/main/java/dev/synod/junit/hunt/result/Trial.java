@@ -14,6 +14,12 @@ import java.util.List;
 public record Trial(Kind kind, List<String> operations, int instances, List<String> tests)
     implements Serializable {
 
+  /**
+   * Takes the place of the method in the name of a test, if the hunt has generated the calls. No
+   * method of a class file can have this name.
+   */
+  public static final String GENERATED = "<generated>";
+
   /** What happens to the calls. */
   public enum Kind {
     /** They run concurrently. */
@@ -32,6 +38,11 @@ public record Trial(Kind kind, List<String> operations, int instances, List<Stri
   public Trial {
     operations = List.copyOf(operations);
     tests = List.copyOf(tests);
+  }
+
+  /** Returns whether an element of {@link #tests} stands for generated requests. */
+  public static boolean isGenerated(String test) {
+    return test.endsWith("#" + GENERATED);
   }
 
   /** Returns a phrase for reports, such as "PUT /cart twice, on two instances". */

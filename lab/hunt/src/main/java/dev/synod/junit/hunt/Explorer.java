@@ -148,10 +148,10 @@ final class Explorer {
       PassReport passed =
           stage.simulate("hunt", script.trial().instances(), simulation, performance::run);
       Compared compared = Objects.requireNonNull(passed.compared());
-      if (Vacuity.isCutShort(compared)) {
+      if (InconclusiveTrials.isCutShort(compared)) {
         return new Late();
       }
-      Optional<String> vacuity = Vacuity.of(compared);
+      Optional<String> vacuity = InconclusiveTrials.of(compared);
       if (vacuity.isPresent()) {
         return new Unfit(vacuity.get());
       }

@@ -45,11 +45,11 @@ record Entry(Sql sql, Parameters parameters) {
   }
 
   /** Describes the call that sends this entry, or a batch that begins with it. */
-  Operation operation(Session session, Worker.Call call, boolean batch, int timeoutSeconds) {
+  RoundTrip operation(Session session, Worker.Call call, boolean batch, int timeoutSeconds) {
     Sql.Seconds wait = sql.lockWait();
     long lockTimeout = wait == null ? session.lockTimeoutNanos : nanos(wait);
     session.parameters = parameters::value;
-    return new Operation(
+    return new RoundTrip(
         sql,
         call,
         batch,

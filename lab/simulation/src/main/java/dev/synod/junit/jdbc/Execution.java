@@ -37,7 +37,7 @@ final class Execution {
 
   final Session session;
   final Runner sender;
-  final Operation operation;
+  final RoundTrip operation;
   final List<Runner> waiters = new ArrayList<>();
   State state = State.DUE;
   List<Session> holders = List.of();
@@ -62,7 +62,7 @@ final class Execution {
 
   private Undo undo = Undo.NOTHING;
 
-  Execution(Session session, Runner sender, Operation operation, long deadline) {
+  Execution(Session session, Runner sender, RoundTrip operation, long deadline) {
     this.sender = sender;
     this.session = session;
     this.operation = operation;

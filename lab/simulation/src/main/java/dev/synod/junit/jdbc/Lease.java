@@ -288,7 +288,7 @@ final class Lease {
     Execution done =
         run.waits.execute(
             session,
-            Operation.of(session, call),
+            RoundTrip.of(session, call),
             holder -> threads.record(() -> event("COMMIT", false, new Result.Waiting(holder))),
             ended -> record(me, () -> endOfTransaction(commits, false, ended.job().failure)));
     if (!done.abandoned) {
@@ -321,7 +321,7 @@ final class Lease {
     Execution done =
         run.waits.execute(
             session,
-            Operation.of(session, call),
+            RoundTrip.of(session, call),
             holder -> {},
             ended -> threads.note(() -> text + (ended.job().failure == null ? "" : " fails")));
     session.aborted &= done.job().failure != null;

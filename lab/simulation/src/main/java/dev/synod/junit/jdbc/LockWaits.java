@@ -53,7 +53,7 @@ final class LockWaits {
    * @param onDone records the outcome, in whichever thread has ended the wait
    */
   Execution execute(
-      Session session, Operation operation, Consumer<String> onWait, Consumer<Execution> onDone) {
+      Session session, RoundTrip operation, Consumer<String> onWait, Consumer<Execution> onDone) {
     Execution execution = start(session, run.threads.me(), operation, onWait, onDone);
     await(execution);
     return execution;
@@ -63,7 +63,7 @@ final class LockWaits {
   Execution start(
       Session session,
       Runner sender,
-      Operation operation,
+      RoundTrip operation,
       Consumer<String> onWait,
       Consumer<Execution> onDone) {
     long timeout = Math.min(operation.lockTimeoutNanos(), operation.queryTimeoutNanos());

@@ -23,7 +23,7 @@ interface Payload {
   record Part(
       List<Sql> statements,
       int entries,
-      Operation operation,
+      RoundTrip operation,
       Supplier<String> text,
       Function<@Nullable Object, Result> result) {}
 

@@ -252,7 +252,7 @@ final class Transmission {
         run.waits.start(
             session,
             sender,
-            Operation.of(session, call),
+            RoundTrip.of(session, call),
             holder ->
                 lease.record(
                     sender, () -> lease.event("COMMIT", false, new Result.Waiting(holder))),

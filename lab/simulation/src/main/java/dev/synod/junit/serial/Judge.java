@@ -85,7 +85,7 @@ final class Judge {
   }
 
   /** Whether it left nothing shows in the comparison with an order that leaves it out. */
-  private boolean mayBeAbsent(Operation operation) {
+  private boolean mayBeAbsent(ObservedOperation operation) {
     return operation.metFault() || (operation.wasDeclined() && run.wasDisturbed(operation));
   }
 
@@ -126,10 +126,10 @@ final class Judge {
 
   /** Rates the requests that the equal order leaves out. */
   private Optional<Deviation> absence(Candidate equal) {
-    List<Operation> attempts = run.attempts().stream().flatMap(List::stream).toList();
+    List<ObservedOperation> attempts = run.attempts().stream().flatMap(List::stream).toList();
     for (String name : equal.absent()) {
-      Operation request = run.named(name);
-      Operation.Ending ending = Objects.requireNonNull(request.ending);
+      ObservedOperation request = run.named(name);
+      ObservedOperation.Ending ending = Objects.requireNonNull(request.ending);
       List<Reply> serial = candidates.stream().flatMap(each -> each.reply(name).stream()).toList();
       if (request.metFault()) {
         if (!request.wasDeclined()
@@ -158,14 +158,14 @@ final class Judge {
             .noneMatch(each -> each.writesIn(name) || each.sample().named(name).wasDeclined());
   }
 
-  private List<Difference> resultOf(Operation request) {
+  private List<Difference> resultOf(ObservedOperation request) {
     String serial =
         candidates.stream()
             .flatMap(each -> each.reply(request.name).stream())
             .map(Reply::summary)
             .findFirst()
             .orElse(Difference.ABSENT);
-    Operation.Ending ending = Objects.requireNonNull(request.ending);
+    ObservedOperation.Ending ending = Objects.requireNonNull(request.ending);
     boolean saysNo = request.succeeded() && request.wasDeclined();
     String observed = saysNo ? String.valueOf(ending.result()) : ending.reply().summary();
     return List.of(
@@ -182,9 +182,9 @@ final class Judge {
     if (!run.terms().cleanFailures()) {
       return Optional.empty();
     }
-    Predicate<Operation> unsuccessful =
+    Predicate<ObservedOperation> unsuccessful =
         each -> each.ending != null && !each.succeeded() && !each.metFault();
-    Optional<Candidate> leftByBroken = leftBy(unsuccessful.and(Operation::brokeOff));
+    Optional<Candidate> leftByBroken = leftBy(unsuccessful.and(ObservedOperation::brokeOff));
     if (leftByBroken.isPresent()) {
       Candidate without = leftByBroken.get();
       boolean marked = Unfinished.isMarked(run.outcome(), List.of(without.outcome()));
@@ -196,7 +196,7 @@ final class Judge {
     return leftBy(unsuccessful).map(without -> without.as(Symptom.UNCLEAN_REJECTION));
   }
 
-  private Optional<Candidate> leftBy(Predicate<Operation> requests) {
+  private Optional<Candidate> leftBy(Predicate<ObservedOperation> requests) {
     if (run.operations().stream().noneMatch(requests)) {
       return Optional.empty();
     }
@@ -214,7 +214,7 @@ final class Judge {
 
   /** A result such as a status "BUSY" is a refusal, but only its novelty shows that. */
   private Optional<Deviation> silentRefusal() {
-    Predicate<Operation> novel =
+    Predicate<ObservedOperation> novel =
         each ->
             each.succeeded()
                 && !mayBeAbsent(each)
@@ -244,7 +244,7 @@ final class Judge {
     if (run.outcome().effects().stream().noneMatch(dead)) {
       return Optional.empty();
     }
-    Predicate<Operation> optional = each -> each.isMessage() || mayBeAbsent(each);
+    Predicate<ObservedOperation> optional = each -> each.isMessage() || mayBeAbsent(each);
     return equalApartFrom(dead, compareUntilEqual(Orders.candidates(run, optional, any -> false)))
         .map(order -> order.as(Symptom.DEAD_LETTER));
   }
@@ -314,8 +314,8 @@ final class Judge {
     if (run.hasFailures()) {
       boolean ofMessage =
           run.faults().contains(Fault.DUPLICATE_DELIVERY)
-              || (run.operations().stream().anyMatch(Operation::isMessage)
-                  && run.operations().stream().noneMatch(Operation::metFault));
+              || (run.operations().stream().anyMatch(ObservedOperation::isMessage)
+                  && run.operations().stream().noneMatch(ObservedOperation::metFault));
       return nearest.as(ofMessage ? Symptom.MESSAGE : Symptom.PARTIAL_RESULT);
     }
     return nearest.as(nearest.of(Difference.Part.ROW).isEmpty() ? Symptom.EFFECTS : Symptom.ROWS);

@@ -20,7 +20,7 @@ import java.util.Set;
 record Observation(
     Terms terms,
     Outcome outcome,
-    List<Operation> operations,
+    List<ObservedOperation> operations,
     Set<Fault> faults,
     List<Long> draws,
     List<String> consumed,
@@ -43,12 +43,12 @@ record Observation(
     return operations.stream().map(each -> each.name).toList();
   }
 
-  Operation named(String name) {
+  ObservedOperation named(String name) {
     return operations.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
   }
 
   /** Returns the groups of {@code once} that have several requests in this run. */
-  List<List<Operation>> attempts() {
+  List<List<ObservedOperation>> attempts() {
     return terms.once().stream()
         .map(group -> operations.stream().filter(each -> group.contains(each.label)).toList())
         .filter(group -> group.size() > 1)
@@ -56,7 +56,7 @@ record Observation(
   }
 
   /** Returns whether a request may have ended differently for a reason other than the data. */
-  boolean wasDisturbed(Operation operation) {
+  boolean wasDisturbed(ObservedOperation operation) {
     return operation.overlapped || operation.amongThreads || !faults.isEmpty();
   }
 }

@@ -10,7 +10,7 @@ import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.run.ExceptionKind;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
-import dev.synod.junit.serial.Operation.Ending;
+import dev.synod.junit.serial.ObservedOperation.Ending;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,7 +42,7 @@ public final class Operations {
 
   private final boolean records;
   private final @Nullable Turns turns;
-  private final List<Operation> started = new ArrayList<>();
+  private final List<ObservedOperation> started = new ArrayList<>();
   private final List<Long> draws = new ArrayList<>();
   private final Set<String> consumed = new TreeSet<>();
   private @Nullable RunThreads run;
@@ -118,7 +118,7 @@ public final class Operations {
     if (!isOpen() || isOperation(threads().me())) {
       return start.apply(work);
     }
-    Operation operation = add(label);
+    ObservedOperation operation = add(label);
     UnorderedWork.of(threads())
         .startsRequest(operation, windowEnd > 0 && threads().now() >= windowEnd);
     Runner runner = start.apply(() -> serve(operation, work));
@@ -146,7 +146,7 @@ public final class Operations {
       enqueue.run();
       return;
     }
-    Operation operation = add("message to " + destination);
+    ObservedOperation operation = add("message to " + destination);
     operation.delivered = delivered;
     if (turns == null) {
       enqueue.run();
@@ -165,7 +165,7 @@ public final class Operations {
         threads().start(operation.name, Runner.Role.JOINED, threads().testNode(), send);
   }
 
-  private Operation add(String label) {
+  private ObservedOperation add(String label) {
     readSetUp();
     long namesakes = started.stream().filter(each -> each.label.equals(label)).count();
     String name = namesakes == 0 ? label : label + " #" + (namesakes + 1);
@@ -173,12 +173,12 @@ public final class Operations {
       asked = true;
       throw new IllegalStateException("the serial order has no place for " + name);
     }
-    List<Operation> active = started.stream().filter(each -> !each.hasEnded()).toList();
-    Operation operation =
-        new Operation(
+    List<ObservedOperation> active = started.stream().filter(each -> !each.hasEnded()).toList();
+    ObservedOperation operation =
+        new ObservedOperation(
             label,
             name,
-            started.stream().filter(Operation::hasEnded).map(each -> each.name).toList(),
+            started.stream().filter(ObservedOperation::hasEnded).map(each -> each.name).toList(),
             threads().now());
     active.forEach(each -> each.overlapped = true);
     operation.overlapped = !active.isEmpty() || hasAsyncWork();
@@ -194,12 +194,12 @@ public final class Operations {
   }
 
   @SuppressWarnings({"unchecked", "NullAway"}) // The same request returned the model's result.
-  private <T extends @Nullable Object> T serve(Operation operation, Callable<T> work)
+  private <T extends @Nullable Object> T serve(ObservedOperation operation, Callable<T> work)
       throws Exception {
     if (turns == null) {
       return perform(operation, work);
     }
-    Operation model = turns.script.model().named(operation.name);
+    ObservedOperation model = turns.script.model().named(operation.name);
     if (turns.script.order().contains(operation.name)) {
       turns.await(threads(), this, operation.name);
       try {
@@ -224,7 +224,7 @@ public final class Operations {
     return (T) standIn.result();
   }
 
-  private <T extends @Nullable Object> T perform(Operation operation, Callable<T> work)
+  private <T extends @Nullable Object> T perform(ObservedOperation operation, Callable<T> work)
       throws Exception {
     RunThreads threads = threads();
     int changes = changes();
@@ -258,7 +258,8 @@ public final class Operations {
     }
   }
 
-  private void end(Operation operation, @Nullable Object result, @Nullable Exception thrown) {
+  private void end(
+      ObservedOperation operation, @Nullable Object result, @Nullable Exception thrown) {
     RunThreads threads = threads();
     // A framework may have swallowed the error that unwinds a crashed thread; this rethrows it.
     threads.atomically(threads::enter);
@@ -321,7 +322,7 @@ public final class Operations {
 
   private Outcome outcome() {
     Map<String, Reply> replies = new LinkedHashMap<>();
-    for (Operation operation : started) {
+    for (ObservedOperation operation : started) {
       // The response of a request that met a fault says nothing about its effect.
       if (operation.ending != null && !operation.metFault()) {
         replies.put(operation.name, operation.ending.reply());

@@ -41,17 +41,19 @@ final class Orders {
    * @param excluded whether it has to
    */
   static List<List<String>> candidates(
-      Observation run, Predicate<Operation> optional, Predicate<Operation> excluded) {
-    List<List<Operation>> level = new ArrayList<>();
-    for (List<Operation> choice : choicesOfAttempts(run)) {
+      Observation run,
+      Predicate<ObservedOperation> optional,
+      Predicate<ObservedOperation> excluded) {
+    List<List<ObservedOperation>> level = new ArrayList<>();
+    for (List<ObservedOperation> choice : choicesOfAttempts(run)) {
       level.add(choice.stream().filter(excluded.negate()).toList());
     }
     Set<List<String>> orders = new LinkedHashSet<>();
     while (!level.isEmpty() && orders.size() <= MOST_CANDIDATES) {
-      Set<List<Operation>> smaller = new LinkedHashSet<>();
-      for (List<Operation> included : level) {
+      Set<List<ObservedOperation>> smaller = new LinkedHashSet<>();
+      for (List<ObservedOperation> included : level) {
         orders.addAll(of(included));
-        for (Operation operation : included) {
+        for (ObservedOperation operation : included) {
           if (optional.test(operation) && othersAgree(run, operation, optional)) {
             smaller.add(included.stream().filter(each -> !each.equals(operation)).toList());
           }
@@ -64,18 +66,18 @@ final class Orders {
 
   /** If one of several attempts has succeeded, one of them must have taken effect. */
   private static boolean othersAgree(
-      Observation run, Operation operation, Predicate<Operation> optional) {
+      Observation run, ObservedOperation operation, Predicate<ObservedOperation> optional) {
     return run.attempts().stream()
         .filter(group -> group.contains(operation))
-        .allMatch(group -> group.stream().allMatch(optional.or(Operation::wasDeclined)));
+        .allMatch(group -> group.stream().allMatch(optional.or(ObservedOperation::wasDeclined)));
   }
 
-  private static List<List<Operation>> choicesOfAttempts(Observation run) {
-    List<List<Operation>> choices = List.of(run.operations());
-    for (List<Operation> group : run.attempts()) {
-      List<List<Operation>> narrower = new ArrayList<>();
-      for (List<Operation> choice : choices) {
-        for (Operation kept : group) {
+  private static List<List<ObservedOperation>> choicesOfAttempts(Observation run) {
+    List<List<ObservedOperation>> choices = List.of(run.operations());
+    for (List<ObservedOperation> group : run.attempts()) {
+      List<List<ObservedOperation>> narrower = new ArrayList<>();
+      for (List<ObservedOperation> choice : choices) {
+        for (ObservedOperation kept : group) {
           narrower.add(
               choice.stream().filter(each -> each.equals(kept) || !group.contains(each)).toList());
         }
@@ -86,7 +88,7 @@ final class Orders {
   }
 
   /** The order in which the operations ended comes first, because it usually matches. */
-  private static List<List<String>> of(List<Operation> operations) {
+  private static List<List<String>> of(List<ObservedOperation> operations) {
     List<List<String>> orders = new ArrayList<>();
     extend(
         List.of(),
@@ -95,11 +97,12 @@ final class Orders {
     return orders;
   }
 
-  private static void extend(List<String> begun, List<Operation> rest, List<List<String>> orders) {
+  private static void extend(
+      List<String> begun, List<ObservedOperation> rest, List<List<String>> orders) {
     if (rest.isEmpty()) {
       orders.add(begun);
     }
-    for (Operation next : rest) {
+    for (ObservedOperation next : rest) {
       boolean ready = rest.stream().noneMatch(other -> next.predecessors.contains(other.name));
       if (ready && orders.size() <= MOST_ORDERS) {
         extend(

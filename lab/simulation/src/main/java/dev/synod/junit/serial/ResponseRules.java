@@ -40,7 +40,7 @@ final class ResponseRules {
         .orElseThrow();
   }
 
-  private Deviation rate(Candidate order, Operation request) {
+  private Deviation rate(Candidate order, ObservedOperation request) {
     String name = request.name;
     if (candidates.stream().noneMatch(each -> each.writesIn(name))) {
       return order.as(ofRead(order, request), name, order.differences());
@@ -51,7 +51,7 @@ final class ResponseRules {
     return overwritten(name).orElse(order.as(Symptom.BOTH_SUCCEED, name, order.differences()));
   }
 
-  private Symptom ofRead(Candidate order, Operation read) {
+  private Symptom ofRead(Candidate order, ObservedOperation read) {
     if (!read.overlapped && !(read.amongJobs && run.hadJobs())) {
       return Symptom.READ;
     }

@@ -43,11 +43,11 @@ record Script(Observation model, List<String> order, Timing timing) {
    * Returns whether the test body gets the model's result of a request. It then continues as it did
    * in the model, for example with a retry.
    */
-  boolean hasStandIn(Operation operation) {
+  boolean hasStandIn(ObservedOperation operation) {
     return operation.metFault() || !order.contains(operation.name);
   }
 
-  long earliestNanos(Operation operation) {
+  long earliestNanos(ObservedOperation operation) {
     return switch (timing) {
       case PROMPT, OVERTAKING -> 0;
       case AS_STARTED -> rounded(operation.startNanos);
@@ -67,7 +67,7 @@ record Script(Observation model, List<String> order, Timing timing) {
     return timing == Timing.AS_STARTED || timing == Timing.AS_ENDED;
   }
 
-  boolean overtakes(Operation operation) {
+  boolean overtakes(ObservedOperation operation) {
     int at = order.indexOf(operation.name);
     boolean followsMessage = at > 0 && model.named(order.get(at - 1)).isMessage();
     return timing == Timing.OVERTAKING
@@ -78,10 +78,10 @@ record Script(Observation model, List<String> order, Timing timing) {
   Key key() {
     Map<String, String> standIns = new LinkedHashMap<>();
     List<Long> turns = new ArrayList<>(List.of(settleNanos()));
-    for (Operation operation : model.operations()) {
+    for (ObservedOperation operation : model.operations()) {
       turns.add(overtakes(operation) ? -1 : earliestNanos(operation));
       if (hasStandIn(operation)) {
-        Operation.Ending ending = operation.ending;
+        ObservedOperation.Ending ending = operation.ending;
         standIns.put(
             operation.name, ending == null ? "" : ending.reply().kind() + " " + ending.threw());
       }

@@ -24,7 +24,7 @@ public final class SerialCheck {
   }
 
   private final References references;
-  private final Substance substance = new Substance();
+  private final ComparisonCoverage coverage = new ComparisonCoverage();
 
   /** The questions and notes that references of their own seed have confirmed. */
   private final Set<String> confirmed = new HashSet<>();
@@ -68,7 +68,7 @@ public final class SerialCheck {
       return null;
     }
     if (isLeftOut(run)) {
-      substance.leaveOut(run);
+      coverage.leaveOut(run);
       return null;
     }
     Verdict verdict = verdict(run, seed, Timing.PROMPT, false);
@@ -77,7 +77,7 @@ public final class SerialCheck {
     if (!(verdict instanceof Verdict.Serial) && !known) {
       verdict = confirm(run, seed);
     }
-    substance.add(run, verdict, operations.hasSeveralInstances());
+    coverage.add(run, verdict, operations.hasSeveralInstances());
     Deviation deviation = deviationOf(verdict);
     if (deviation != null && !deviation.isViolation()) {
       confirmed.add(deviation.kind());
@@ -152,13 +152,13 @@ public final class SerialCheck {
 
   /** Returns whether a run was checked for what a failed request leaves behind. */
   public boolean checksFailures() {
-    return substance.checksFailures();
+    return coverage.checksFailures();
   }
 
   /** Throws if the test asks for a comparison, and not a single run has had one. */
   public void requireComparison() {
     if (recording) {
-      substance.requireComparison();
+      coverage.requireComparison();
     }
   }
 
@@ -169,6 +169,6 @@ public final class SerialCheck {
    * @return null if the test compares nothing
    */
   public @Nullable Compared summary(List<Evidence> doubts, boolean complete, List<String> caveats) {
-    return recording ? substance.summary(references, doubts, complete, caveats) : null;
+    return recording ? coverage.summary(references, doubts, complete, caveats) : null;
   }
 }

@@ -33,7 +33,7 @@ final class Turns implements Decider {
 
   /** Waits in the thread of an operation until it may begin. */
   void await(RunThreads threads, Operations operations, String name) {
-    Operation model = script.model().named(name);
+    ObservedOperation model = script.model().named(name);
     List<String> earlier = script.order().subList(0, script.order().indexOf(name));
     List<Runner> waiters = threads.roster().waiters();
     boolean overtakes = script.overtakes(model);

@@ -16,7 +16,7 @@ public final class UnorderedWork {
 
   private final RunThreads threads;
   private final List<BooleanSupplier> ended = new ArrayList<>();
-  private final List<Operation> active = new ArrayList<>();
+  private final List<ObservedOperation> active = new ArrayList<>();
   private int writes;
   private boolean found;
   private boolean followsJob;
@@ -45,14 +45,14 @@ public final class UnorderedWork {
    *
    * @param afterJobs whether jobs have had time to begin, but no further one can
    */
-  void startsRequest(Operation request, boolean afterJobs) {
+  void startsRequest(ObservedOperation request, boolean afterJobs) {
     followsJob |= afterJobs && active.isEmpty() && threads.resources().isBusy();
     found |= hasThread();
     countWrites();
     active.add(request);
   }
 
-  void endsRequest(Operation request) {
+  void endsRequest(ObservedOperation request) {
     countWrites();
     active.remove(request);
   }

@@ -66,6 +66,6 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
 
   /** Returns why a difference in a trial of this call may be due to the recording. */
   public Optional<Doubt> doubt() {
-    return Signs.in(exchanges, mockCalls);
+    return StatefulMockHeuristics.in(exchanges, mockCalls);
   }
 }

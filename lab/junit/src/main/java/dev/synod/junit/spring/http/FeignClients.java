@@ -50,10 +50,11 @@ final class FeignClients implements ClientSearch.Library {
       byte[] body = Objects.requireNonNullElse(request.body(), new byte[0]);
       String method = request.httpMethod().name();
       Duration timeout = Duration.ofMillis(options.readTimeoutMillis());
-      Conduct conduct = new Conduct(null, options.isFollowRedirects(), null, timeout);
+      HttpTransportSettings settings =
+          new HttpTransportSettings(null, options.isFollowRedirects(), null, timeout);
       Exchange.Response response =
           exchange.send(
-              new Exchange.Request(method, uri, sent, body), Transport.with(original, conduct));
+              new Exchange.Request(method, uri, sent, body), Transport.with(original, settings));
       Map<String, Collection<String>> received = new LinkedHashMap<>(response.headers());
       return Response.builder()
           .request(request)

@@ -33,8 +33,9 @@ final class JdkClients {
     }
     byte[] body = get(read(sent.bodyPublisher().orElse(HttpRequest.BodyPublishers.noBody())));
     var request = new Exchange.Request(sent.method(), sent.uri(), sent.headers().map(), body);
-    Conduct conduct = Conduct.of(client, sent.timeout().orElse(Duration.ZERO));
-    Services.Answer answer = Services.of(threads).follow(request, Transport.with(client, conduct));
+    HttpTransportSettings settings =
+        HttpTransportSettings.of(client, sent.timeout().orElse(Duration.ZERO));
+    Services.Answer answer = Services.of(threads).follow(request, Transport.with(client, settings));
     Exchange.Response response = answer.response();
     Head head =
         new Head(response.status(), HttpHeaders.of(response.headers(), (name, value) -> true));

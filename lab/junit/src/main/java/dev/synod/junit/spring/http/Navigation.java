@@ -24,13 +24,13 @@ final class Navigation {
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
   private final RunThreads threads;
-  private final Conduct conduct;
+  private final HttpTransportSettings settings;
   private final @Nullable CookieHandler jar;
 
-  Navigation(RunThreads threads, Conduct conduct) {
+  Navigation(RunThreads threads, HttpTransportSettings settings) {
     this.threads = threads;
-    this.conduct = conduct;
-    Object cookies = conduct.cookies();
+    this.settings = settings;
+    Object cookies = settings.cookies();
     this.jar =
         cookies == null
             ? null
@@ -97,7 +97,7 @@ final class Navigation {
     }
     String location = response.header("Location");
     boolean redirects = REDIRECTS.contains(response.status());
-    String unknown = conduct.unknown();
+    String unknown = settings.unknown();
     if (unknown != null && response.header("Set-Cookie") != null) {
       threads.scope().caveat("the cookies that " + unknown + " may keep; none were sent back");
     }
@@ -107,7 +107,7 @@ final class Navigation {
                   + " a transport of the JDK, Reactor Netty or Apache HttpClient")
               .formatted(request.target(), unknown));
     }
-    return redirects && location != null && conduct.followsRedirects()
+    return redirects && location != null && settings.followsRedirects()
         ? Optional.of(redirected(request, response.status(), location))
         : Optional.empty();
   }

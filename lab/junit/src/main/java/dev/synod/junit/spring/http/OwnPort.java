@@ -32,7 +32,10 @@ final class OwnPort {
 
   /** Sends one request, and waits for the thread of the instance that serves it. */
   Exchange.Response send(
-      Exchange.Request request, Transport transport, Conduct conduct, Callers callers)
+      Exchange.Request request,
+      Transport transport,
+      HttpTransportSettings settings,
+      Callers callers)
       throws IOException {
     server.requireSimulable(request.uri());
     callers.sendsRequest();
@@ -56,7 +59,7 @@ final class OwnPort {
     }
     ServedRequest served = ServedRequest.start(threads, node, server, request, callers);
     if (fault == null) {
-      return receive(request, served, conduct);
+      return receive(request, served, settings);
     }
     // A client may also give up, and try again, while the server is still at work.
     if (!threads.faults().takesSecondForm()) {
@@ -66,11 +69,12 @@ final class OwnPort {
     throw transport.timeOut();
   }
 
-  private Exchange.Response receive(Exchange.Request request, ServedRequest served, Conduct conduct)
+  private Exchange.Response receive(
+      Exchange.Request request, ServedRequest served, HttpTransportSettings settings)
       throws IOException {
     Stopwatch stopwatch = new Stopwatch(threads);
     served.await();
-    stopwatch.stop(() -> routeOf(request), () -> conduct);
+    stopwatch.stop(() -> routeOf(request), () -> settings);
     Runner me = threads.me();
     if (served.hasMetFault()) {
       me.meetFault();

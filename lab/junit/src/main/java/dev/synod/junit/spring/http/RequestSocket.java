@@ -71,7 +71,8 @@ final class RequestSocket extends Socket {
     if (response == null) {
       Exchange.Request sent = Wire.readRequest(String.valueOf(origin), request.toByteArray());
       Exchange.Response received =
-          Services.of(threads).send(sent, Transport.with(this, Conduct.passive(timeout)));
+          Services.of(threads)
+              .send(sent, Transport.with(this, HttpTransportSettings.passive(timeout)));
       response = new ByteArrayInputStream(Wire.write(received));
     }
     return response;

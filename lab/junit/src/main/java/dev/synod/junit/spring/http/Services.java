@@ -71,11 +71,14 @@ final class Services {
       if (port == null) {
         return new Answer(request, sendToStub(request, transport));
       }
-      Conduct conduct = threads.outside(() -> transport.conduct(first));
-      var navigation = new Navigation(threads, conduct);
+      HttpTransportSettings settings = threads.outside(() -> transport.settings(first));
+      var navigation = new Navigation(threads, settings);
       Exchange.Response response =
           port.send(
-              navigation.withCookies(request), transport, conduct, Objects.requireNonNull(callers));
+              navigation.withCookies(request),
+              transport,
+              settings,
+              Objects.requireNonNull(callers));
       Optional<Exchange.Request> next = navigation.next(request, response);
       if (next.isEmpty()) {
         return new Answer(request, response);
@@ -163,7 +166,7 @@ final class Services {
   private Exchange.Response handle(HttpStub stub, Exchange.Request request, Transport transport) {
     Stopwatch stopwatch = new Stopwatch(threads);
     Exchange.Response response = handle(stub, request);
-    stopwatch.stop(stub::toString, () -> threads.outside(() -> transport.conduct(request)));
+    stopwatch.stop(stub::toString, () -> threads.outside(() -> transport.settings(request)));
     return response;
   }
 

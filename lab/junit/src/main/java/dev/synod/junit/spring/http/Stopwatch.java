@@ -29,13 +29,13 @@ final class Stopwatch {
   }
 
   /** Stops as the response is ready. Injected delays do not count toward a short timeout. */
-  void stop(Supplier<String> route, Supplier<Conduct> conduct) {
+  void stop(Supplier<String> route, Supplier<HttpTransportSettings> settings) {
     long elapsed = threads.now() - sentNanos;
     if (elapsed == 0 || threads.faults().counts().containsKey(Fault.PAUSE)) {
       return;
     }
     long own = elapsed - (threads.faults().stalledNanos() - stalledNanos);
-    Duration timeout = conduct.get().timeout();
+    Duration timeout = settings.get().timeout();
     Duration limit = timeout == null ? SHORTEST_TIMEOUT : timeout;
     if (limit.isPositive() && limit.compareTo(SLOW) < 0 && own >= limit.toNanos()) {
       name("the client's timeout", route, limit.toMillis() + " ms");

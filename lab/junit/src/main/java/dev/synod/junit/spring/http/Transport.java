@@ -18,15 +18,15 @@ final class Transport {
 
   private final @Nullable Object given;
   private final Supplier<Object> original;
-  private final Function<Exchange.Request, Conduct> conduct;
+  private final Function<Exchange.Request, HttpTransportSettings> settings;
 
   private Transport(
       @Nullable Object given,
       Supplier<Object> original,
-      Function<Exchange.Request, Conduct> conduct) {
+      Function<Exchange.Request, HttpTransportSettings> settings) {
     this.given = given;
     this.original = original;
-    this.conduct = conduct;
+    this.settings = settings;
   }
 
   /**
@@ -37,12 +37,13 @@ final class Transport {
   static Transport of(@Nullable Object given, Supplier<Object> byDefault) {
     Supplier<Object> original =
         given == null ? SingletonSupplier.of(byDefault)::obtain : () -> given;
-    return new Transport(given, original, request -> Conduct.of(unwrap(original.get()), request));
+    return new Transport(
+        given, original, request -> HttpTransportSettings.of(unwrap(original.get()), request));
   }
 
-  /** Returns a transport whose conduct its library knows. */
-  static Transport with(Object given, Conduct conduct) {
-    return new Transport(given, () -> given, request -> conduct);
+  /** Returns a transport whose settings its library knows. */
+  static Transport with(Object given, HttpTransportSettings settings) {
+    return new Transport(given, () -> given, request -> settings);
   }
 
   private static Object unwrap(Object transport) {
@@ -58,8 +59,8 @@ final class Transport {
     return original.get();
   }
 
-  Conduct conduct(Exchange.Request request) {
-    return conduct.apply(request);
+  HttpTransportSettings settings(Exchange.Request request) {
+    return settings.apply(request);
   }
 
   /** Returns the failure of a request that does not arrive. A timeout does not reveal that. */

@@ -125,7 +125,7 @@ public final class Crew {
   /** A library may recover from a crash when it is started, before it starts its threads. */
   private void reportUnrepeatedCode(RunThreads threads, Worker worker, Predicate<Origin> repeated) {
     Origin origin = worker.origin;
-    if (!worker.payload.own()
+    if (!worker.target.own()
         && origin.phase() == Phase.CREATION
         && connected.containsAll(origin.beans())
         && !repeated.test(new Origin(Phase.LIFECYCLE, origin.beans(), Set.of()))) {

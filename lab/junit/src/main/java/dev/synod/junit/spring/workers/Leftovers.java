@@ -28,7 +28,7 @@ final class Leftovers {
     final Work work;
 
     /** A task of a {@code CompletableFuture} forgets its code when it begins. */
-    final @Nullable Payload early;
+    final @Nullable TaskTarget early;
 
     volatile @Nullable Thread thread;
 
@@ -37,7 +37,7 @@ final class Leftovers {
       this.work = work;
       this.early =
           work.subject() instanceof CompletableFuture.AsynchronousCompletionTask
-              ? Payload.of(work.subject(), workers.own)
+              ? TaskTarget.of(work.subject(), workers.own)
               : null;
     }
 
@@ -151,10 +151,10 @@ final class Leftovers {
           .map(name -> name + STAYS_REAL)
           .orElse(null);
     }
-    Payload payload = left.early == null ? Payload.of(left.work.subject(), own) : left.early;
-    return payload == null || !payload.isWorker(own)
+    TaskTarget target = left.early == null ? TaskTarget.of(left.work.subject(), own) : left.early;
+    return target == null || !target.isWorker(own)
         ? null
-        : Worker.name(left.work, payload, Origin.ORDINARY_TEST) + STAYS_REAL;
+        : Worker.name(left.work, target, Origin.ORDINARY_TEST) + STAYS_REAL;
   }
 
   private static boolean isOwn(String type, Predicate<Class<?>> own) {

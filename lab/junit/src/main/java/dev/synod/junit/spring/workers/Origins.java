@@ -42,8 +42,8 @@ final class Origins {
     return creating.peek();
   }
 
-  /** Returns the origin of the calling code. An asynchronous method is known by its payload. */
-  Origin current(@Nullable Object payload) {
+  /** Returns the origin of the calling code. An asynchronous method is known by its target. */
+  Origin current(@Nullable Object target) {
     List<StackFrame> frames = STACK.walk(all -> all.toList()).reversed();
     Set<String> methods =
         frames.stream().map(StackFrame::getMethodName).collect(Collectors.toUnmodifiableSet());
@@ -62,7 +62,7 @@ final class Origins {
         phase = entered;
       }
     }
-    return new Origin(phase, beans(frames.subList(entry, frames.size()), payload), methods);
+    return new Origin(phase, beans(frames.subList(entry, frames.size()), target), methods);
   }
 
   private static @Nullable Phase phaseOf(StackFrame frame) {
@@ -87,12 +87,12 @@ final class Origins {
   }
 
   /** Returns the beans of the outermost frame that belongs to any. */
-  private List<String> beans(List<StackFrame> frames, @Nullable Object payload) {
+  private List<String> beans(List<StackFrame> frames, @Nullable Object target) {
     Map<String, Object> all = singletons.get();
     List<String> names = new ArrayList<>();
     for (int at = 0; at < frames.size() && names.isEmpty(); at++) {
       Class<?> type = frames.get(at).getDeclaringClass();
-      if (own.test(type) || Payload.isLibrary(type) || Quartz.isFactory(type)) {
+      if (own.test(type) || TaskTarget.isLibrary(type) || Quartz.isFactory(type)) {
         all.forEach((name, bean) -> {
           if (type.isInstance(bean)) {
             names.add(name);
@@ -100,8 +100,8 @@ final class Origins {
         });
       }
     }
-    if (names.isEmpty() && payload != null) {
-      all.keySet().stream().filter(name -> payload.equals(all.get(name))).forEach(names::add);
+    if (names.isEmpty() && target != null) {
+      all.keySet().stream().filter(name -> target.equals(all.get(name))).forEach(names::add);
     }
     return names;
   }

@@ -183,7 +183,7 @@ final class RealWork implements WorkerHooks.Observer {
             .walk(frames ->
                 frames.noneMatch(
                     frame -> POOLS.contains(frame.getClassName() + "." + frame.getMethodName())))
-        && holds(thread, payload -> Work.OfThread.of(thread, payload));
+        && holds(thread, target -> Work.OfThread.of(thread, target));
   }
 
   @Override
@@ -201,13 +201,16 @@ final class RealWork implements WorkerHooks.Observer {
     if (pool instanceof ScheduledThreadPoolExecutor scheduler
         && task instanceof RunnableScheduledFuture<?> future) {
       return !scheduler.isShutdown()
-          && holds(task, payload -> scheduled(scheduler, future, payload, me.delay));
+          && holds(task, target -> scheduled(scheduler, future, target, me.delay));
     }
-    return holds(task, payload -> new Work.InPool((Executor) pool, task));
+    return holds(task, target -> new Work.InPool((Executor) pool, task));
   }
 
   private static @Nullable Work scheduled(
-      ScheduledThreadPoolExecutor pool, RunnableScheduledFuture<?> task, Payload in, long delay) {
+      ScheduledThreadPoolExecutor pool,
+      RunnableScheduledFuture<?> task,
+      TaskTarget in,
+      long delay) {
     Work.Scheduled scheduled = null;
     for (Object wrapper : in.wrappers()) {
       if (scheduled == null && wrapper instanceof FutureTask<?>) {
@@ -234,10 +237,10 @@ final class RealWork implements WorkerHooks.Observer {
                     .filter(frame -> frame.getClassName().equals(Timer.class.getName()))
                     .anyMatch(frame -> frame.getDescriptor().contains("Date")));
     long delay = ofDate ? untilDate : me.delay;
-    return holds(task, payload -> new Work.InTimer((Timer) timer, task, delay, period));
+    return holds(task, target -> new Work.InTimer((Timer) timer, task, delay, period));
   }
 
-  private boolean holds(Object subject, Function<Payload, @Nullable Work> describe) {
+  private boolean holds(Object subject, Function<TaskTarget, @Nullable Work> describe) {
     Watch me = me();
     return me != null && !me.stopping && me.workers.holds(subject, describe, me.worker);
   }
@@ -255,7 +258,7 @@ final class RealWork implements WorkerHooks.Observer {
       forks(workers, task, () -> Origin.textOf(me == null ? Origin.ORDINARY_TEST : me.origin()));
     } else if (ForkJoinTask.inForkJoinPool()) {
       // The thread of a pool does not show for whom it works, so each that it may work for counts.
-      forking.removeIf(each -> !each.absentees.hasForks());
+      forking.removeIf(each -> !each.unsimulated.hasForks());
       Set<Workers> active = new HashSet<>(forking);
       active.addAll(leftovers.inOrdinaryTests());
       threads.values().forEach(each -> active.add(each.workers));
@@ -264,7 +267,7 @@ final class RealWork implements WorkerHooks.Observer {
   }
 
   private void forks(Workers workers, Object task, Supplier<String> origin) {
-    if (workers.absentees.forks(task, origin)) {
+    if (workers.unsimulated.forks(task, origin)) {
       forking.add(workers);
     }
   }

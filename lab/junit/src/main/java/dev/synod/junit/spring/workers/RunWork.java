@@ -95,7 +95,7 @@ final class RunWork {
 
   private boolean isWorker(Object task) {
     return workers.stream()
-        .flatMap(each -> each.payload.wrappers().stream().map(Key::new))
+        .flatMap(each -> each.target.wrappers().stream().map(Key::new))
         .anyMatch(new Key(task)::equals);
   }
 
@@ -104,10 +104,10 @@ final class RunWork {
     if (!(task instanceof RunnableScheduledFuture<?>)) {
       return false;
     }
-    Payload payload = Payload.of(task, run.scope().own()::has);
-    return payload != null
+    TaskTarget target = TaskTarget.of(task, run.scope().own()::has);
+    return target != null
         && workers.stream()
             .filter(each -> each.work instanceof Work.Scheduled && !each.work.repeats())
-            .anyMatch(each -> each.payload.name().equals(payload.name()));
+            .anyMatch(each -> each.target.name().equals(target.name()));
   }
 }

@@ -98,7 +98,7 @@ final class Stopping {
     String caller = caller(thread.getStackTrace());
     return (state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING)
         && caller != null
-        && !Payload.isConnecting(caller);
+        && !TaskTarget.isConnecting(caller);
   }
 
   /** Whether a thread waits, other than for a connection or for the frameworks' own threads. */
@@ -115,7 +115,7 @@ final class Stopping {
     return caller != null
         && stack[0].isNativeMethod()
         && INPUT.matcher(stack[0].getClassName()).matches()
-        && (!Payload.isConnecting(caller)
+        && (!TaskTarget.isConnecting(caller)
             || Arrays.stream(stack).anyMatch(at -> at.getMethodName().equals("getNotifications")));
   }
 

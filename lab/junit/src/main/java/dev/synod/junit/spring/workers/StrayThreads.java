@@ -51,7 +51,7 @@ final class StrayThreads {
         && Arrays.stream(thread.getStackTrace())
             .map(StackTraceElement::getClassName)
             .anyMatch(name ->
-                !Payload.isHousekeeping(name) || (timed && SCHEDULER.matcher(name).matches()));
+                !TaskTarget.isHousekeeping(name) || (timed && SCHEDULER.matcher(name).matches()));
   }
 
   private static List<Thread> all() {

@@ -60,10 +60,10 @@ sealed interface Work {
   record OfThread(Thread subject, List<Slot> slots, @Nullable UncaughtExceptionHandler handler)
       implements Work {
 
-    static OfThread of(Thread thread, Payload payload) {
+    static OfThread of(Thread thread, TaskTarget target) {
       UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
       return new OfThread(
-          thread, payload.slotsOf(thread), handler instanceof ThreadGroup ? null : handler);
+          thread, target.slotsOf(thread), handler instanceof ThreadGroup ? null : handler);
     }
 
     @Override

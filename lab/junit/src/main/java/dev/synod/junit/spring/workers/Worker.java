@@ -28,7 +28,7 @@ final class Worker {
   private record Saved(Slot slot, @Nullable Object value) {}
 
   final Work work;
-  final Payload payload;
+  final TaskTarget target;
   final Origin origin;
 
   /** The worker whose real thread has started this one. */
@@ -61,13 +61,17 @@ final class Worker {
   private final List<Saved> saved = new ArrayList<>();
 
   Worker(
-      Work work, Payload payload, Origin origin, @Nullable Worker parent, Predicate<Class<?>> own) {
+      Work work,
+      TaskTarget target,
+      Origin origin,
+      @Nullable Worker parent,
+      Predicate<Class<?>> own) {
     this.work = work;
-    this.payload = payload;
+    this.target = target;
     this.origin = origin;
     this.parent = parent;
     this.root = parent == null ? null : parent.root();
-    for (Object wrapper : payload.wrappers()) {
+    for (Object wrapper : target.wrappers()) {
       if (!(wrapper instanceof Thread)) {
         save(wrapper, own);
       }
@@ -82,7 +86,7 @@ final class Worker {
   private void save(Object wrapper, Predicate<Class<?>> own) {
     for (Slot slot : Slot.of(wrapper)) {
       Class<?> type = slot.field().getDeclaringClass();
-      if (!slot.isFinal() && !own.test(type) && !Payload.isLibrary(type)) {
+      if (!slot.isFinal() && !own.test(type) && !TaskTarget.isLibrary(type)) {
         saved.add(new Saved(slot, slot.get()));
         if (slot.get() instanceof CompletableFuture<?> result && !result.isDone()) {
           saved.add(new Saved(Slot.of(result, CompletableFuture.class, "result"), null));
@@ -148,21 +152,21 @@ final class Worker {
     if (origin.phase() == Origin.Phase.SET_UP) {
       return "; start it in the test method";
     }
-    return payload.own()
+    return target.own()
         ? ", which stays real because Reactor or Guava runs it"
         : ", which stays real because it has no DataSource";
   }
 
   /** Returns a noun phrase that is the same in each JVM. */
   String name() {
-    return name(work, payload, origin);
+    return name(work, target, origin);
   }
 
-  static String name(Work work, Payload payload, Origin origin) {
+  static String name(Work work, TaskTarget target, Origin origin) {
     String what =
         work.subject() instanceof Thread started && !started.getName().matches("(Thread-\\d+)?")
             ? "the thread \"" + started.getName() + "\""
-            : (work.subject() instanceof Thread ? "a thread in " : "a task in ") + payload.name();
+            : (work.subject() instanceof Thread ? "a thread in " : "a task in ") + target.name();
     return what + " " + origin.text();
   }
 }

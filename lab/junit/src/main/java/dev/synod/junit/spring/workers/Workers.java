@@ -36,7 +36,7 @@ public final class Workers {
   private final Predicate<Object> isBean;
   private final Origins origins;
   private final EncodedTimes encodedTimes;
-  final Absentees absentees;
+  final UnsimulatedWorkReport unsimulated;
   private final Lock lock = new ReentrantLock();
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
@@ -75,8 +75,8 @@ public final class Workers {
     this.own = own;
     this.isBean = isBean;
     this.origins = new Origins(singletons, own);
-    this.encodedTimes = new EncodedTimes(own, Payload::mayIssueTokens);
-    this.absentees = new Absentees(own);
+    this.encodedTimes = new EncodedTimes(own, TaskTarget::mayIssueTokens);
+    this.unsimulated = new UnsimulatedWorkReport(own);
     this.strays = Installation.isInstalled() ? null : new StrayThreads();
   }
 
@@ -139,7 +139,7 @@ public final class Workers {
       }
       origins.created(name);
       Quartz.separate(bean);
-      absentees.created(bean);
+      unsimulated.created(bean);
     }
   }
 
@@ -165,12 +165,13 @@ public final class Workers {
 
   /** Records a thread or a task, and returns whether it must not start now. */
   boolean holds(
-      Object subject, Function<Payload, @Nullable Work> describe, @Nullable Worker parent) {
+      Object subject, Function<TaskTarget, @Nullable Work> describe, @Nullable Worker parent) {
     boolean ofReal = parent != null && parent.root().role == Role.REAL;
-    Payload direct = ofReal ? null : Payload.of(subject, own);
-    Payload payload = direct == null && parent == null ? Payload.ofCallback(subject, own) : direct;
-    Work work = payload == null ? null : describe.apply(payload);
-    if (payload == null || work == null) {
+    TaskTarget direct = ofReal ? null : TaskTarget.of(subject, own);
+    TaskTarget target =
+        direct == null && parent == null ? TaskTarget.ofCallback(subject, own) : direct;
+    Work work = target == null ? null : describe.apply(target);
+    if (target == null || work == null) {
       return false;
     }
     Origin origin =
@@ -178,9 +179,9 @@ public final class Workers {
             ? parent.origin
             : inSetUp
                 ? new Origin(Phase.SET_UP, List.of(), Set.of())
-                : origins.current(payload.object());
-    Worker worker = new Worker(work, payload, origin, parent, own);
-    if (origin.phase() == Phase.SET_UP || direct == null || !payload.isWorker(own)) {
+                : origins.current(target.object());
+    Worker worker = new Worker(work, target, origin, parent, own);
+    if (origin.phase() == Phase.SET_UP || direct == null || !target.isWorker(own)) {
       if (parent == null) {
         worker.role = Role.REAL;
         others.add(worker);
@@ -195,18 +196,18 @@ public final class Workers {
     if (worker.parent == null) {
       worker.position = started++;
       dropReplacedBy(worker);
-      worker.atStart = worker.payload.own() ? worker.payload.snapshot(own, isBean) : null;
+      worker.atStart = worker.target.own() ? worker.target.snapshot(own, isBean) : null;
     } else {
       drop(each -> each.parent != null && each.role != Role.SIMULATED && !each.isPending());
     }
     workers.add(worker);
-    if (!worker.payload.own()
-        && jars.add(Payload.jar(worker.payload.object().getClass()))
+    if (!worker.target.own()
+        && jars.add(TaskTarget.jar(worker.target.object().getClass()))
         && worker.origin.phase() == Phase.STARTED) {
       // The snapshot at the end of the refresh could not know this library.
       atRestart.add(snapshotOfLibraries());
     }
-    boolean lasts = worker.parent == null && (worker.work.isScheduled() || !worker.payload.own());
+    boolean lasts = worker.parent == null && (worker.work.isScheduled() || !worker.target.own());
     worker.role = lasts ? Role.SIMULATED : Role.UNKNOWN;
     if (lasts && !released) {
       guard.start();
@@ -257,7 +258,7 @@ public final class Workers {
     released = now;
     if (now && !before) {
       simulated().stream()
-          .filter(each -> !closing || (each.payload.own() && !each.work.isScheduled()))
+          .filter(each -> !closing || (each.target.own() && !each.work.isScheduled()))
           .forEach(worker -> RealWork.JVM.start(this, worker));
     }
     return before;
@@ -313,7 +314,7 @@ public final class Workers {
   /** Returns the workers as a test finds them after its set-up. */
   public Crew crew() {
     List<Worker> all = workers.stream().filter(each -> !each.work.isCancelled()).toList();
-    List<String> real = new ArrayList<>(absentees.sentences(workers, others));
+    List<String> real = new ArrayList<>(unsimulated.sentences(workers, others));
     real.addAll(RealWork.JVM.leftovers.sentences(this));
     if (awaited && !jars.isEmpty()) {
       real.add(
@@ -323,7 +324,7 @@ public final class Workers {
       real.add(String.join(", ", strays.names()) + "; with the agent, workers run in simulations");
     }
     return new Crew(
-        all, real.stream().distinct().toList(), absentees.triggers(), Set.copyOf(connected));
+        all, real.stream().distinct().toList(), unsimulated.triggers(), Set.copyOf(connected));
   }
 
   private List<Worker> simulated() {
@@ -357,24 +358,24 @@ public final class Workers {
   }
 
   private List<Object> roots(Predicate<Worker> selected) {
-    return workers.stream().filter(selected).map(each -> each.payload.object()).toList();
+    return workers.stream().filter(selected).map(each -> each.target.object()).toList();
   }
 
   /** Whether a class belongs to a library that has workers, so that its fields are restored. */
   public boolean isOfLibrary(Class<?> type) {
-    return !jars.isEmpty() && Payload.isLibrary(type) && jars.contains(Payload.jar(type));
+    return !jars.isEmpty() && TaskTarget.isLibrary(type) && jars.contains(TaskTarget.jar(type));
   }
 
   /** Records the memory of those libraries. */
   public Snapshot snapshotOfLibraries() {
     return Snapshot.of(
-        roots(each -> !each.payload.own()), type -> false, this::isOfLibrary, object -> false);
+        roots(each -> !each.target.own()), type -> false, this::isOfLibrary, object -> false);
   }
 
   /** Records what the {@code start} method of a bean may change; null if that starts no worker. */
   public @Nullable Snapshot snapshotBeforeStart(String name, Object bean) {
     Class<?> type = bean.getClass();
-    if (!own.test(type) && !Payload.isLibrary(type) && !Quartz.isFactory(type)) {
+    if (!own.test(type) && !TaskTarget.isLibrary(type) && !Quartz.isFactory(type)) {
       return null;
     }
     List<Object> roots = new ArrayList<>(List.of(bean));
@@ -382,7 +383,8 @@ public final class Workers {
     Predicate<Class<?>> library =
         each ->
             isOfLibrary(each)
-                || (Payload.isLibrary(each) && Payload.jar(each).equals(Payload.jar(type)));
+                || (TaskTarget.isLibrary(each)
+                    && TaskTarget.jar(each).equals(TaskTarget.jar(type)));
     return Snapshot.of(roots, own, library, isBean);
   }
 

@@ -4,9 +4,9 @@ import dev.synod.junit.serial.Compared;
 import java.util.Optional;
 
 /** Recognizes a trial that passes only because it could not have failed. */
-final class Vacuity {
+final class InconclusiveTrials {
 
-  private Vacuity() {}
+  private InconclusiveTrials() {}
 
   /** Returns whether the budget ended before the trial had a result. */
   static boolean isCutShort(Compared compared) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockTimeoutNanos how long it may wait for a lock, in virtual time
  * @param queryTimeoutNanos how long it may take, in virtual time
  */
-record Operation(
+record RoundTrip(
     @Nullable Sql sql,
     Worker.Call call,
     boolean batch,
@@ -21,8 +21,8 @@ record Operation(
     long queryTimeoutNanos) {
 
   /** An operation that controls the transaction. */
-  static Operation of(Session session, Worker.Call call) {
-    return new Operation(null, call, false, session.lockTimeoutNanos, Session.NO_TIMEOUT);
+  static RoundTrip of(Session session, Worker.Call call) {
+    return new RoundTrip(null, call, false, session.lockTimeoutNanos, Session.NO_TIMEOUT);
   }
 
   boolean callsProcedure() {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Names the background work of an instance that may take no part in the runs of a test. */
-final class Absentees {
+final class UnsimulatedWorkReport {
 
   /** The SQLState class of a violated constraint. */
   private static final String CONSTRAINT = "23";
@@ -39,7 +39,7 @@ final class Absentees {
   private final AtomicInteger forksUntilCleanUp = new AtomicInteger();
   private final List<Object> quartzFactories = new CopyOnWriteArrayList<>();
 
-  Absentees(Predicate<Class<?>> own) {
+  UnsimulatedWorkReport(Predicate<Class<?>> own) {
     this.own = own;
   }
 
@@ -57,15 +57,15 @@ final class Absentees {
    * @return whether it does
    */
   boolean forks(Object task, Supplier<String> origin) {
-    Payload payload = Payload.of(task, own);
-    if (payload == null || !payload.own() || !(task instanceof Future<?> future)) {
+    TaskTarget target = TaskTarget.of(task, own);
+    if (target == null || !target.own() || !(task instanceof Future<?> future)) {
       return false;
     }
     List<Future<?>> futures = new ArrayList<>();
     // Of the tasks that complete each other, only the last one is ever done.
     futures.add(future instanceof CountedCompleter<?> part ? part.getRoot() : future);
     // The task of a delayed executor ends as soon as it has passed the work on.
-    for (Object wrapper : payload.wrappers()) {
+    for (Object wrapper : target.wrappers()) {
       if (wrapper instanceof CompletableFuture.AsynchronousCompletionTask
           && wrapper.getClass().getNestHost() == CompletableFuture.class
           && Slot.of(wrapper, "dep").get() instanceof Future<?> result) {
@@ -78,13 +78,13 @@ final class Absentees {
       forksUntilCleanUp.set(forks.size());
     }
     // A recursive task forks many like itself, and finding an origin is slow.
-    Class<?> code = payload.object().getClass();
+    Class<?> code = target.object().getClass();
     String name =
         forks.reversed().stream()
             .filter(each -> each.code == code && !each.isOver())
             .map(Fork::name)
             .findFirst()
-            .orElseGet(() -> "a task in " + payload.name() + " " + origin.get());
+            .orElseGet(() -> "a task in " + target.name() + " " + origin.get());
     forks.add(new Fork(name, code, futures));
     return true;
   }
@@ -114,7 +114,7 @@ final class Absentees {
       }
     }
     for (Worker other : others) {
-      if (other.isPending() && (other.payload.isWorker(own) || other.payload.mayCall(own))) {
+      if (other.isPending() && (other.target.isWorker(own) || other.target.mayCall(own))) {
         sentences.add(other.name() + other.whyReal());
       }
     }

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request or a message of the test. It changes until its run has been observed. */
-final class Operation {
+final class ObservedOperation {
 
   /**
    * How a request ended.
@@ -56,7 +56,7 @@ final class Operation {
   /** Whether anything was written while it ran, which is its own doing in a serial order. */
   boolean wrote;
 
-  Operation(String label, String name, List<String> predecessors, long startNanos) {
+  ObservedOperation(String label, String name, List<String> predecessors, long startNanos) {
     this.label = label;
     this.name = name;
     this.predecessors = predecessors;

@@ -28,7 +28,7 @@ import org.springframework.aop.framework.AopProxyUtils;
  * @param own whether it belongs to the application, as opposed to a library
  * @param wrappers the thread or task itself, and the futures and decorators between the two
  */
-record Payload(Object object, boolean own, List<Object> wrappers) {
+record TaskTarget(Object object, boolean own, List<Object> wrappers) {
 
   /** They only pass a task on. */
   private static final List<String> DECORATORS =
@@ -77,32 +77,32 @@ record Payload(Object object, boolean own, List<Object> wrappers) {
 
   private record Step(Object object, @Nullable Step from, int depth) {}
 
-  /** Returns the payload of a thread or task; null if that is housekeeping. */
-  static @Nullable Payload of(Object work, Predicate<Class<?>> own) {
+  /** Returns the target of a thread or task; null if that is housekeeping. */
+  static @Nullable TaskTarget of(Object work, Predicate<Class<?>> own) {
     Step library = null;
     for (Step step : walk(work, object -> wrapped(object, own))) {
       if (own.test(step.object.getClass())) {
-        return new Payload(target(step.object), true, path(step));
+        return new TaskTarget(target(step.object), true, path(step));
       }
       if (library == null && isLibrary(step.object.getClass())) {
         library = step;
       }
     }
-    return library == null ? null : new Payload(library.object, false, path(library));
+    return library == null ? null : new TaskTarget(library.object, false, path(library));
   }
 
   /**
    * Returns the application's code that a stream of Reactor or a service of Guava calls from this
    * thread or task, or null. Their state is not restored, so such work stays real.
    */
-  static @Nullable Payload ofCallback(Object work, Predicate<Class<?>> own) {
+  static @Nullable TaskTarget ofCallback(Object work, Predicate<Class<?>> own) {
     Function<Object, List<?>> next =
         object ->
             isIn(object.getClass().getName(), CALLERS) ? values(object) : wrapped(object, own);
     return walk(work, next).stream()
         .filter(step -> own.test(step.object.getClass()))
         .findFirst()
-        .map(step -> new Payload(step.object, true, path(step)))
+        .map(step -> new TaskTarget(step.object, true, path(step)))
         .orElse(null);
   }
 
@@ -123,7 +123,7 @@ record Payload(Object object, boolean own, List<Object> wrappers) {
     return reaches(each -> own.test(each.getClass()), own);
   }
 
-  /** Returns the payload, and the objects that it has captured or is enclosed by. */
+  /** Returns the target, and the objects that it has captured or is enclosed by. */
   private List<Object> owners() {
     List<Object> owners = new ArrayList<>(List.of(object));
     values(object).stream()

@@ -24,25 +24,25 @@ import org.springframework.http.HttpMethod;
  * @param timeout how long it waits for a response; zero if it has no limit, and null if that is
  *     unknown, as in the clients whose connection pools and handlers have limits of their own
  */
-record Conduct(
+record HttpTransportSettings(
     @Nullable String unknown,
     boolean followsRedirects,
     @Nullable Object cookies,
     @Nullable Duration timeout) {
 
   /** Returns that of a transport that leaves redirects and cookies to the layers above it. */
-  static Conduct passive(Duration timeout) {
-    return new Conduct(null, false, null, timeout);
+  static HttpTransportSettings passive(Duration timeout) {
+    return new HttpTransportSettings(null, false, null, timeout);
   }
 
   /** Returns that of the JDK's client, whose requests have their own timeouts. */
-  static Conduct of(HttpClient jdk, Duration timeout) {
+  static HttpTransportSettings of(HttpClient jdk, Duration timeout) {
     boolean follows = jdk.followRedirects() != HttpClient.Redirect.NEVER;
-    return new Conduct(null, follows, jdk.cookieHandler().orElse(null), timeout);
+    return new HttpTransportSettings(null, follows, jdk.cookieHandler().orElse(null), timeout);
   }
 
   /** Reads the settings of a request factory or a connector. */
-  static Conduct of(Object transport, Exchange.Request request) {
+  static HttpTransportSettings of(Object transport, Exchange.Request request) {
     if (is(transport, "JdkClientHttpRequestFactory") || is(transport, "JdkClientHttpConnector")) {
       // The connector has had a timeout only since Spring 6.2.
       Duration timeout =
@@ -64,9 +64,10 @@ record Conduct(
         && Fields.get(transport, "httpClient") != null) {
       Object netty = Fields.require(transport, "httpClient", Object.class);
       Object settings = Fields.call(netty, "configuration", Object.class);
-      return new Conduct(null, Fields.get(settings, "followRedirectPredicate") != null, null, null);
+      return new HttpTransportSettings(
+          null, Fields.get(settings, "followRedirectPredicate") != null, null, null);
     }
-    return new Conduct(transport.getClass().getName(), false, null, null);
+    return new HttpTransportSettings(transport.getClass().getName(), false, null, null);
   }
 
   /** Compares names, because not all versions of Spring have all of these classes. */
@@ -79,11 +80,11 @@ record Conduct(
   }
 
   /** Subclasses decide in {@code prepareConnection}, so it gets one that never connects. */
-  private static Conduct ofUrlConnection(Object factory, Exchange.Request request) {
+  private static HttpTransportSettings ofUrlConnection(Object factory, Exchange.Request request) {
     try {
       var probe = (HttpURLConnection) request.uri().toURL().openConnection(Proxy.NO_PROXY);
       Fields.invoke(factory, "prepareConnection", probe, request.writes() ? "POST" : "GET");
-      return new Conduct(
+      return new HttpTransportSettings(
           null,
           probe.getInstanceFollowRedirects(),
           CookieHandler.getDefault(),
@@ -93,10 +94,10 @@ record Conduct(
     }
   }
 
-  private static Conduct ofApache(Object factory, Exchange.Request request) {
+  private static HttpTransportSettings ofApache(Object factory, Exchange.Request request) {
     Object client = Fields.require(factory, "httpClient", Object.class);
     if (!is(client, "InternalHttpClient")) {
-      return new Conduct(client.getClass().getName(), false, null, null);
+      return new HttpTransportSettings(client.getClass().getName(), false, null, null);
     }
     HttpMethod method = HttpMethod.valueOf(request.method());
     URI uri = request.uri();
@@ -111,7 +112,8 @@ record Conduct(
     boolean keeps =
         !"ignore".equals(Fields.invoke(config, "getCookieSpec"))
             && chain.stream().anyMatch(part -> is(part, "RequestAddCookies"));
-    return new Conduct(null, follows, keeps ? Fields.get(client, "cookieStore") : null, null);
+    return new HttpTransportSettings(
+        null, follows, keeps ? Fields.get(client, "cookieStore") : null, null);
   }
 
   /** Returns the handlers and the request interceptors of an Apache client. */

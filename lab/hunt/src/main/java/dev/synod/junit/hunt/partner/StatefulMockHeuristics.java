@@ -13,28 +13,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Looks for signs of state in the calls that one request has made. */
-final class Signs {
+final class StatefulMockHeuristics {
 
   private static final Pattern EXCLUSIVE =
       Pattern.compile("reserve|reservations?|holds?|claims?|absent|nx");
   private static final Pattern STORES =
       Pattern.compile("redis(son)?|hazelcast|zookeeper|curator|idempoten\\w+|dedup\\w*");
 
-  private Signs() {}
+  private StatefulMockHeuristics() {}
 
   /** Returns the strongest sign. */
   static Optional<Doubt> in(List<RecordedExchange> exchanges, List<MethodCall> mocks) {
     return Stream.of(
             exchanges.stream()
                 .map(RecordedExchange::route)
-                .filter(Signs::excludes)
-                .map(Signs::lock),
-            firstOfPairs(exchanges, Signs::releases).map(taken -> lock(taken.route())),
-            mocks.stream().filter(Signs::excludes).map(Signs::guard),
-            firstOfPairs(exchanges, Signs::differ).map(asked -> changing(asked.route())),
-            firstOfPairs(exchanges, Signs::changes)
+                .filter(StatefulMockHeuristics::excludes)
+                .map(StatefulMockHeuristics::lock),
+            firstOfPairs(exchanges, StatefulMockHeuristics::releases)
+                .map(taken -> lock(taken.route())),
+            mocks.stream()
+                .filter(StatefulMockHeuristics::excludes)
+                .map(StatefulMockHeuristics::guard),
+            firstOfPairs(exchanges, StatefulMockHeuristics::differ)
+                .map(asked -> changing(asked.route())),
+            firstOfPairs(exchanges, StatefulMockHeuristics::changes)
                 .map(read -> stale("the recorded response to " + read.route())),
-            firstOfPairs(mocks, Signs::changes).map(read -> stale("the mock of " + read.name())))
+            firstOfPairs(mocks, StatefulMockHeuristics::changes)
+                .map(read -> stale("the mock of " + read.name())))
         .flatMap(doubts -> doubts)
         .findFirst();
   }

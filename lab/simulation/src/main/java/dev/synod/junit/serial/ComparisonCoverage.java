@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Adds up the compared runs, so that a comparison that could not have failed is reported. */
-final class Substance {
+final class ComparisonCoverage {
 
   /** A tolerance up to this goes without saying. */
   private static final Duration CLOSE_TIMES = Duration.ofSeconds(10);

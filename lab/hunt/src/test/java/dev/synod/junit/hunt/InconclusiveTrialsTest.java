@@ -1,0 +1,28 @@
+package dev.synod.junit.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.junit.serial.Compared;
+import dev.synod.junit.serial.Compared.Omission;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InconclusiveTrialsTest {
+
+  private static Compared passed(Omission... omissions) {
+    return new Compared(12, 2, List.of(), List.of(omissions), List.of());
+  }
+
+  @Test
+  void aTrialThatCouldNotHaveFailedIsNotMade() {
+    assertThat(InconclusiveTrials.of(passed(Omission.UNKNOWN_EXCLUSION))).isEmpty();
+    assertThat(InconclusiveTrials.of(passed(Omission.NO_SUCCESS)).orElseThrow())
+        .contains("rejected");
+    assertThat(InconclusiveTrials.of(passed(Omission.NOTHING_WRITTEN)).orElseThrow())
+        .contains("no compared");
+    assertThat(InconclusiveTrials.of(passed(Omission.UNDECIDED)).orElseThrow())
+        .contains("not be compared");
+    assertThat(InconclusiveTrials.isCutShort(passed(Omission.DEADLINE))).isTrue();
+    assertThat(InconclusiveTrials.isCutShort(passed())).isFalse();
+  }
+}

@@ -1,5 +1,7 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.junit.sql.RowKeys;
+import dev.synod.junit.sql.SqlShape;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Result;
 import dev.synod.junit.trace.Trace;
@@ -32,7 +34,7 @@ record Access(
           && (statement.result() instanceof Result.Rows
               || statement.result() instanceof Result.Updated
               || statement.result() instanceof Result.UpdatedFirst)) {
-        List<SqlShape> shapes = SqlShape.of(statement.sql());
+        List<SqlShape> shapes = statement.shapes();
         boolean firstIsEmpty = statement.result().equals(new Result.UpdatedFirst(0));
         for (SqlShape shape : shapes.subList(firstIsEmpty ? 1 : 0, shapes.size())) {
           all.add(of(lines, at, statement, shape, all));
@@ -146,7 +148,8 @@ record Access(
 
   private boolean resultOverlaps(SqlShape write) {
     return !(result instanceof Result.Rows rows)
-        || RowKeys.returned(rows)
+        || rows.count() != rows.first().size()
+        || RowKeys.of(rows.columns(), rows.first())
             .mayOverlap(write.rows().without(write.assignments().keySet()), write.table());
   }
 }

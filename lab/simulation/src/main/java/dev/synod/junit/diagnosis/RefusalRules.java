@@ -1,6 +1,6 @@
 package dev.synod.junit.diagnosis;
 
-import dev.synod.junit.diagnosis.SqlShape.Verb;
+import dev.synod.junit.sql.SqlShape.Verb;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.util.List;
@@ -15,7 +15,7 @@ record RefusalRules(List<Trace.Line> lines, List<Access> accesses) {
     for (int at = Math.max(read.at(), write.at()); at < lines.size(); at++) {
       if (lines.get(at).thread().equals(read.thread())
           && lines.get(at).event() instanceof Event.Statement statement
-          && SqlShape.of(statement.sql()).stream()
+          && statement.shapes().stream()
               .anyMatch(shape -> shape.writes() && shape.table().equals(table))) {
         boolean duplicate = write.shape().verb() == Verb.INSERT && isDuplicate(statement.result());
         if (duplicate || isConflict(statement.result(), at)) {

@@ -2,13 +2,13 @@ package dev.synod.junit.diagnosis;
 
 import static dev.synod.junit.diagnosis.Diagnosis.found;
 
-import dev.synod.junit.diagnosis.SqlShape.Verb;
+import dev.synod.junit.sql.SqlShape;
+import dev.synod.junit.sql.SqlShape.Verb;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,10 +16,6 @@ import java.util.regex.Pattern;
  * write, the row count of an update, or code in the database.
  */
 record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
-
-  private static final Pattern CALL =
-      Pattern.compile(
-          "(?is)\\W*(?:call|select(?:\\s+\\*\\s+from)?)\\s+([\\w.\"`]+)\\s*\\((?!.*\\bfrom\\b).*");
 
   /** Applications call these to lock, and to get IDs, times and settings. */
   private static final Pattern BUILT_IN =
@@ -127,10 +123,10 @@ record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
   }
 
   private Optional<String> routineAt(int at) {
-    Matcher call = CALL.matcher(statement(at).sql());
-    return call.matches()
-        ? Optional.of(SqlShape.name(call.group(1))).filter(BUILT_IN.asMatchPredicate().negate())
-        : Optional.empty();
+    return shapes(at).stream()
+        .findFirst()
+        .map(SqlShape::routine)
+        .filter(name -> !name.isEmpty() && !BUILT_IN.matcher(name).matches());
   }
 
   private boolean isRefusedInsert(int at, Access write) {
@@ -166,7 +162,7 @@ record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
   }
 
   private List<SqlShape> shapes(int at) {
-    return SqlShape.of(statement(at).sql());
+    return statement(at).shapes();
   }
 
   private Event.Statement statement(int at) {

@@ -1,5 +1,7 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.junit.sql.RowKeys;
+import dev.synod.junit.sql.SqlShape;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Result;
 import java.util.ArrayList;
@@ -60,16 +62,18 @@ final class StatementText {
             .matcher(statement.sql().strip())
             .replaceAll(
                 each -> each.group(1) == null ? " " : Matcher.quoteReplacement(each.group()));
-    sql = withoutAlias(sql);
     if (statement.result() instanceof Result.Rows rows) {
+      sql = withoutAlias(sql);
       boolean wide = rows.columns().size() > FEW_COLUMNS;
       return (wide ? SELECT_LIST.matcher(sql).replaceFirst("select … from ") : sql)
           + " → "
           + text(rows);
     }
-    List<SqlShape> shapes = SqlShape.of(sql);
+    List<SqlShape> shapes = statement.shapes();
     boolean wide = shapes.size() == 1 && shapes.getFirst().assignments().size() > FEW_COLUMNS;
-    return (wide ? shortUpdate(sql, shapes.getFirst()) : sql) + " → " + statement.result().text();
+    return withoutAlias(wide ? shortUpdate(sql, shapes.getFirst()) : sql)
+        + " → "
+        + statement.result().text();
   }
 
   /** Hibernate gives the table an alias such as a1_0 even if there is only one. */

@@ -113,7 +113,7 @@ final class Batch implements Payload {
         Entry.statements(part),
         part.size(),
         part.getFirst().operation(lease.session, call, true, timeoutSeconds),
-        () -> Entry.text(part),
+        part,
         returned -> Entry.resultOf(real, returned));
   }
 

@@ -5,6 +5,7 @@ import dev.synod.junit.jdbc.server.Worker;
 import dev.synod.junit.jdbc.statement.Literals;
 import dev.synod.junit.jdbc.statement.Parameters;
 import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.junit.sql.SqlShape;
 import dev.synod.junit.trace.Event.Result;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,6 +26,14 @@ record Entry(Sql sql, Parameters parameters) {
             .map(entry -> entry.sql.tokens().inlined(entry.parameters.literals()))
             .collect(Collectors.joining("; "))
         + (entries.size() > SHOWN_OF_BATCH ? "; … " + entries.size() + " statements" : "");
+  }
+
+  /** Analyzes the statements that {@link #text} shows. */
+  static List<SqlShape> shapes(List<Entry> entries) {
+    return entries.stream()
+        .limit(SHOWN_OF_BATCH)
+        .flatMap(entry -> SqlShape.of(entry.sql.tokens(), entry.parameters.literals()).stream())
+        .toList();
   }
 
   static List<Sql> statements(List<Entry> entries) {

@@ -7,7 +7,8 @@ import dev.synod.junit.jdbc.statement.Footprint;
 import dev.synod.junit.jdbc.statement.Footprint.Rows;
 import dev.synod.junit.jdbc.statement.Footprint.Trait;
 import dev.synod.junit.jdbc.statement.Sql;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Clauses;
+import dev.synod.junit.sql.Tokens;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,31 +23,7 @@ import java.util.Set;
  */
 final class Footprints {
 
-  private static final List<String> BEFORE_TABLE =
-      List.of(
-          "from",
-          "join",
-          "into",
-          "update",
-          "using",
-          "only",
-          "table",
-          "truncate",
-          "insert",
-          "replace",
-          "ignore",
-          "delete");
-  private static final List<String> LISTS_TABLES = List.of("from", "update", "using", "truncate");
-  private static final List<String> ENDS_TABLES =
-      List.of("select", "set", "where", "group", "order", "returning", "values", "into", ";");
   private static final List<String> INSERTS = List.of("insert", "replace", "merge");
-
-  /** The columns that a condition within one pair of parentheses compares with constants. */
-  private static final class Conjunction {
-    final Set<String> equal = new HashSet<>();
-    final Set<String> listed = new HashSet<>();
-    boolean optional;
-  }
 
   private final Catalog catalog;
   private final Set<String> tables = new HashSet<>();
@@ -112,7 +89,7 @@ final class Footprints {
     if (sql.verb().equals("select") && sql.mentions("order") && !sql.writes()) {
       traits.add(Trait.LOCKS_IN_ORDER);
     }
-    if (sql.writes() && (sql.verb().equals("with") || hasSeveralTuples(tokens))) {
+    if (sql.writes() && (sql.verb().equals("with") || Clauses.insertedRows(tokens).size() > 1)) {
       traits.add(Trait.HIDES_COUNT);
     }
     return new Footprint(sql.text(), tables, rows, traits, ignoredTimeouts);
@@ -144,15 +121,11 @@ final class Footprints {
   }
 
   private void read(Tokens tokens, boolean isStatement) {
-    Deque<Boolean> outer = new ArrayDeque<>();
-    boolean inTableList = false;
+    Set<Integer> tablePositions = Clauses.tablePositions(tokens);
     for (int at = 0; at < tokens.size(); at++) {
-      String word = tokens.at(at);
       String name = tokens.name(at);
-      int before = tokens.is(at - 1, ".") ? at - 3 : at - 1;
-      boolean listed = inTableList && (tokens.is(before, ",") || tokens.is(before, "("));
-      boolean named = BEFORE_TABLE.contains(tokens.at(before)) && !tokens.is(before - 1, "key");
-      if ((listed || named) && !tokens.is(at + 1, ".")) {
+      int before = tokens.beforeName(at);
+      if (tablePositions.contains(at)) {
         use(tokens, name, before);
         target = isStatement && target.isEmpty() && catalog.isTable(name) ? name : target;
       }
@@ -160,20 +133,11 @@ final class Footprints {
         calls(catalog.routines(name));
       }
       readLockClause(tokens, at);
-      if (word.equals("(")) {
-        outer.push(inTableList);
-        inTableList &= listed || named;
-      } else if (word.equals(")") && !outer.isEmpty()) {
-        inTableList = outer.pop();
-      } else {
-        inTableList = LISTS_TABLES.contains(word) || (inTableList && !ENDS_TABLES.contains(word));
-      }
     }
   }
 
   private void readLockClause(Tokens tokens, int at) {
-    boolean clause = List.of("for", "key", "in").contains(tokens.at(at - 1));
-    if (clause && (tokens.is(at, "update") || tokens.is(at, "share"))) {
+    if (Clauses.isLockClause(tokens, at)) {
       traits.add(Trait.LOCKS);
     }
     boolean skips = tokens.is(at, "skip") && tokens.is(at + 1, "locked");
@@ -260,17 +224,6 @@ final class Footprints {
     return at;
   }
 
-  private static boolean hasSeveralTuples(Tokens tokens) {
-    int end = indexOf(tokens, "values", 0) + 1;
-    if (!tokens.is(end, "(")) {
-      return false;
-    }
-    do {
-      end = tokens.endOfArgument(end + 1);
-    } while (tokens.is(end, ",") && end < tokens.size() - 1);
-    return tokens.is(end + 1, ",");
-  }
-
   private Rows rows(Sql sql) {
     Tokens tokens = sql.tokens();
     boolean nested = indexOf(tokens, "select", 1) < tokens.size() || sql.mentions("using");
@@ -282,53 +235,27 @@ final class Footprints {
       return Rows.SEARCHED;
     }
     if (INSERTS.contains(sql.verb()) || (sql.verb().equals("select") && sql.mentions("insert"))) {
-      return hasSeveralTuples(tokens) ? Rows.LISTED : Rows.ONE;
+      return Clauses.insertedRows(tokens).size() > 1 ? Rows.LISTED : Rows.ONE;
     }
-    Conjunction condition = condition(tokens);
+    Set<String> equal = new HashSet<>();
+    Set<String> listed = new HashSet<>();
+    for (int at : Clauses.constrainedColumns(tokens)) {
+      if (tokens.is(at + 1, "=") && isConstant(tokens, at + 2)) {
+        equal.add(tokens.name(at));
+      } else if (tokens.is(at + 1, "in") || tokens.is(at + 2, "any")) {
+        listed.add(tokens.name(at));
+      }
+    }
+    listed.addAll(equal);
     boolean limited = sql.mentions("limit") || sql.mentions("fetch") || sql.mentions("top");
     Rows found = limited ? Rows.SEARCHED : Rows.FILTERED;
-    for (Catalog.Key key : condition.optional ? List.<Catalog.Key>of() : catalog.keys(target)) {
-      if (condition.equal.containsAll(key.columns())) {
+    for (Catalog.Key key : catalog.keys(target)) {
+      if (equal.containsAll(key.columns())) {
         return key.primary() ? Rows.ONE : Rows.ONE_BY_INDEX;
       }
-      found = condition.listed.containsAll(key.columns()) ? Rows.LISTED : found;
+      found = listed.containsAll(key.columns()) ? Rows.LISTED : found;
     }
     return found;
-  }
-
-  private static Conjunction condition(Tokens tokens) {
-    Deque<Conjunction> outer = new ArrayDeque<>();
-    Conjunction current = new Conjunction();
-    for (int at = indexOf(tokens, "where", 0) + 1; at < tokens.size(); at++) {
-      int before = tokens.is(at - 1, ".") ? at - 3 : at - 1;
-      while (tokens.is(before, ".")) {
-        before -= 2;
-      }
-      boolean begins = List.of("where", "and", "(").contains(tokens.at(before));
-      if (tokens.is(at, "(")) {
-        outer.push(current);
-        current = new Conjunction();
-        current.optional = !begins;
-      } else if (tokens.is(at, ")") && !outer.isEmpty()) {
-        Conjunction inner = current;
-        current = outer.pop();
-        if (!inner.optional) {
-          current.equal.addAll(inner.equal);
-          current.listed.addAll(inner.listed);
-        }
-      } else if (tokens.is(at, "or") || tokens.is(at, "xor")) {
-        current.optional = true;
-      } else if (begins && !tokens.name(at).isEmpty()) {
-        boolean equal = tokens.is(at + 1, "=") && isConstant(tokens, at + 2);
-        if (equal) {
-          current.equal.add(tokens.name(at));
-        }
-        if (equal || tokens.is(at + 1, "in") || tokens.is(at + 2, "any")) {
-          current.listed.add(tokens.name(at));
-        }
-      }
-    }
-    return current;
   }
 
   private static boolean isConstant(Tokens tokens, int at) {

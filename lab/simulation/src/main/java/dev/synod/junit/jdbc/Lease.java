@@ -239,8 +239,13 @@ final class Lease {
     }
   }
 
-  Event event(String text, boolean commits, Result result) {
-    return new Event.Statement(number, text, commits, isolation, result);
+  Event event(List<Entry> sent, boolean commits, Result result) {
+    return new Event.Statement(
+        number, Entry.text(sent), commits, isolation, result, Entry.shapes(sent));
+  }
+
+  Event waitingCommit(String holder) {
+    return new Event.Statement(number, "COMMIT", false, isolation, new Result.Waiting(holder));
   }
 
   static Result outcome(Execution ended, Payload.Part part) {
@@ -289,7 +294,7 @@ final class Lease {
         run.waits.execute(
             session,
             RoundTrip.of(session, call),
-            holder -> threads.record(() -> event("COMMIT", false, new Result.Waiting(holder))),
+            holder -> threads.record(() -> waitingCommit(holder)),
             ended -> record(me, () -> endOfTransaction(commits, false, ended.job().failure)));
     if (!done.abandoned) {
       session.inTransaction = false;

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What one call of the application sends: a statement or a batch. */
@@ -17,14 +16,14 @@ interface Payload {
    * What is sent in one step.
    *
    * @param entries the number of statements, including equal ones
-   * @param text the statements with their values
+   * @param sent the statements with their parameters
    * @param result describes what the driver returned
    */
   record Part(
       List<Sql> statements,
       int entries,
       RoundTrip operation,
-      Supplier<String> text,
+      List<Entry> sent,
       Function<@Nullable Object, Result> result) {}
 
   /** Returns the distinct statements. */
@@ -74,7 +73,7 @@ interface Payload {
 
     @Override
     public String text() {
-      return part.text().get();
+      return Entry.text(part.sent());
     }
 
     @Override

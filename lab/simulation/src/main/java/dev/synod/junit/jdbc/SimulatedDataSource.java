@@ -5,14 +5,15 @@ import dev.synod.junit.jdbc.driver.ConnectionFilter;
 import dev.synod.junit.jdbc.driver.Reflection;
 import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.sql.Tokens;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +32,6 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
     /** Does the work on real connections. */
     void prepare(DataSource database) throws Exception;
   }
-
-  private static final Pattern INSERT =
-      Pattern.compile("(?is)\\s*+(/\\*.*?\\*/\\s*+)?(insert|merge|replace)\\b");
 
   private final DataSource target;
   private final Supplier<@Nullable Sandbox> sandbox;
@@ -115,7 +113,8 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
   public static Connection watchInserts(Connection connection, Runnable action) {
     UnaryOperator<String> statements =
         text -> {
-          if (INSERT.matcher(text).lookingAt()) {
+          String verb = new Tokens(text, Tokens.Syntax.STANDARD).at(0);
+          if (List.of("insert", "merge", "replace").contains(verb)) {
             action.run();
           }
           return text;

@@ -133,7 +133,7 @@ final class StatementHandler implements InvocationHandler {
                 List.of(entry.sql()),
                 1,
                 entry.operation(lease.session, call, false, timeoutSeconds),
-                () -> Entry.text(entries),
+                entries,
                 returned -> entry.result(real, returned))));
   }
 

@@ -221,13 +221,11 @@ final class Transmission {
             next.operation(),
             holder ->
                 lease.record(
-                    sender,
-                    () -> lease.event(next.text().get(), commits, new Result.Waiting(holder))),
+                    sender, () -> lease.event(next.sent(), commits, new Result.Waiting(holder))),
             ended -> {
               steps = progress();
               lease.record(
-                  sender,
-                  () -> lease.event(next.text().get(), commits, Lease.outcome(ended, next)));
+                  sender, () -> lease.event(next.sent(), commits, Lease.outcome(ended, next)));
             });
   }
 
@@ -253,9 +251,7 @@ final class Transmission {
             session,
             sender,
             RoundTrip.of(session, call),
-            holder ->
-                lease.record(
-                    sender, () -> lease.event("COMMIT", false, new Result.Waiting(holder))),
+            holder -> lease.record(sender, () -> lease.waitingCommit(holder)),
             ended -> {
               steps = progress();
               Throwable failure = ended.job().failure;

@@ -9,7 +9,7 @@ import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.jdbc.server.Worker;
 import dev.synod.junit.jdbc.statement.Sql;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

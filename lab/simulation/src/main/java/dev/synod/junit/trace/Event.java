@@ -1,6 +1,8 @@
 package dev.synod.junit.trace;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.sql.SqlShape;
+import dev.synod.junit.sql.Tokens;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -101,9 +103,27 @@ public sealed interface Event {
    * @param connection identifies the connection within the run
    * @param sql the statement with its parameters as literals
    * @param isolation a constant of {@link java.sql.Connection}
+   * @param shapes the analysis of each statement in the text, which may be a batch or a script
    */
-  record Statement(int connection, String sql, boolean autoCommit, int isolation, Result result)
+  record Statement(
+      int connection,
+      String sql,
+      boolean autoCommit,
+      int isolation,
+      Result result,
+      List<SqlShape> shapes)
       implements Event {
+
+    /** Describes a statement in standard syntax that has no parameters. */
+    public Statement(int connection, String sql, boolean autoCommit, int isolation, Result result) {
+      this(
+          connection,
+          sql,
+          autoCommit,
+          isolation,
+          result,
+          SqlShape.of(new Tokens(sql, Tokens.Syntax.STANDARD), List.of()));
+    }
 
     @Override
     public String text() {

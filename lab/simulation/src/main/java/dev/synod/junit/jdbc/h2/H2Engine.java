@@ -8,7 +8,7 @@ import dev.synod.junit.jdbc.server.Markers;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.jdbc.statement.Sql;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;

@@ -6,7 +6,7 @@ import dev.synod.junit.jdbc.clone.Disposable;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -7,7 +7,7 @@ import dev.synod.junit.jdbc.server.Engine;
 import dev.synod.junit.jdbc.server.Markers;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.statement.Sql;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTimeoutException;

@@ -3,7 +3,7 @@ package dev.synod.junit.jdbc.postgres;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Session;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

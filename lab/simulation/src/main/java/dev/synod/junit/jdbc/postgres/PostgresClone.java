@@ -10,7 +10,7 @@ import dev.synod.junit.jdbc.server.Hikari;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Session;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

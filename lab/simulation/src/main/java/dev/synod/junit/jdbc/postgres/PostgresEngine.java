@@ -8,7 +8,7 @@ import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Markers;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.statement.Sql;
-import dev.synod.junit.jdbc.statement.Tokens;
+import dev.synod.junit.sql.Tokens;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.synod.junit.jdbc.statement;
+package dev.synod.junit.sql;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The tokens of SQL text without its comments, and replacements for some of them. */
 public final class Tokens {
@@ -47,7 +48,7 @@ public final class Tokens {
     OTHER
   }
 
-  private record Token(Kind kind, String text, int start, int end) {}
+  private record Token(Kind kind, String text, String original, int start, int end) {}
 
   private static final String MYSQL_STRING =
       "'(?:[^'\\\\]++|\\\\.|'')*+'|\"(?:[^\"\\\\]++|\\\\.|\"\")*+\"";
@@ -64,9 +65,36 @@ public final class Tokens {
       if (found.start("skip") < 0) {
         Kind kind = kind(found);
         String text = found.group().toLowerCase(Locale.ROOT);
-        tokens.add(new Token(kind, text, found.start(), found.end()));
+        tokens.add(new Token(kind, text, found.group(), found.start(), found.end()));
       }
     }
+  }
+
+  private Tokens(String sql, List<Token> tokens) {
+    this.sql = sql;
+    this.tokens.addAll(tokens);
+  }
+
+  /**
+   * Splits the text into statements, with the tokens of a literal in place of each placeholder. The
+   * results serve only for analysis, and cannot be rewritten.
+   *
+   * @param literals in standard syntax, whatever the syntax of the text
+   */
+  List<Tokens> statements(List<String> literals) {
+    List<Tokens> statements = new ArrayList<>();
+    List<Token> current = new ArrayList<>();
+    for (int index = 0, bound = 0; index <= size(); index++) {
+      if (is(index, "?") && bound < literals.size()) {
+        current.addAll(new Tokens(literals.get(bound++), Syntax.STANDARD).tokens);
+      } else if (index < size() && !is(index, ";")) {
+        current.add(tokens.get(index));
+      } else if (!current.isEmpty() || statements.isEmpty()) {
+        statements.add(new Tokens(sql, current));
+        current.clear();
+      }
+    }
+    return statements;
   }
 
   private static Kind kind(Matcher found) {
@@ -130,6 +158,39 @@ public final class Tokens {
       depth += is(end, "(") ? 1 : is(end, ")") ? -1 : 0;
     }
     return tokens.size() - 1;
+  }
+
+  /** Returns the index of the next such token, or the number of tokens if there is none. */
+  public int indexOf(String text, int from) {
+    return IntStream.range(from, size()).filter(at -> is(at, text)).findFirst().orElse(size());
+  }
+
+  /** Returns the index of the token that precedes a name and its qualifiers. */
+  public int beforeName(int index) {
+    return is(index - 1, ".") ? beforeName(index - 2) : index - 1;
+  }
+
+  /**
+   * Returns the position of a token in the text, or the length of the text after the last token.
+   */
+  public int offset(int index) {
+    return index < size() ? tokens.get(index).start() : sql.length();
+  }
+
+  /** Returns a range of tokens with uniform spacing, and in lower case except for strings. */
+  String expression(int from, int to) {
+    StringBuilder text = new StringBuilder();
+    for (int index = from; index < Math.min(to, size()); index++) {
+      boolean attached =
+          index == from
+              || is(index, ".")
+              || is(index - 1, ".")
+              || (index == from + 1 && is(from, "-"))
+              || List.of("<=", ">=", "<>", "!=", "||").contains(at(index - 1) + at(index));
+      text.append(attached ? "" : " ");
+      text.append(isString(index) ? tokens.get(index).original() : at(index));
+    }
+    return text.toString();
   }
 
   /** The JDBC index of the placeholder at the index. */

@@ -114,7 +114,7 @@ final class Beans {
     for (String name : factory.getSingletonNames()) {
       Object exposed = factory.getSingleton(name);
       if (exposed != null) {
-        Object target = Reflection.target(exposed);
+        Object target = BeanProxies.target(exposed);
         Object original = created.get(name);
         boolean spy = Mocks.stubsAndInvocations(target).isPresent();
         all.put(name, original == null || spy ? target : original);

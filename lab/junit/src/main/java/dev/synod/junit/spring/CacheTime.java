@@ -1,7 +1,10 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
+import dev.synod.junit.reflect.UnsupportedLibraryException;
 import dev.synod.junit.run.RunThreads;
-import dev.synod.junit.spring.remote.Fields;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +35,7 @@ final class CacheTime {
   CacheTime(Cache cache) {
     this.cache = cache;
     Object entries = cache.getNativeCache();
-    boolean caffeine = Reflection.is(entries.getClass(), CAFFEINE + "Cache");
+    boolean caffeine = Members.is(entries.getClass(), CAFFEINE + "Cache");
     this.virtual = caffeine || entries instanceof ConcurrentHashMap || cache instanceof NoOpCache;
     if (caffeine) {
       replaceTicker(entries, nanos);
@@ -41,15 +44,16 @@ final class CacheTime {
 
   /** Caffeine has a ticker only if the entries depend on time. */
   private static void replaceTicker(Object entries, AtomicLong nanos) {
-    Object map = Reflection.get(entries, "asMap");
+    Object map = Members.get(entries, "asMap");
     List<Field> tickers = tickersOf(map);
-    if (tickers.isEmpty() && Fields.has(map, "delegate")) {
+    if (tickers.isEmpty() && PrivateMember.CAFFEINE_ASYNC_MAP.isIn(map)) {
       // This is the synchronous view of an asynchronous cache.
-      map = Fields.require(map, "delegate", Object.class);
+      map = PrivateMember.CAFFEINE_ASYNC_MAP.require(map);
       tickers = tickersOf(map);
     }
-    if (tickers.isEmpty() && dependsOnTime(Reflection.get(entries, "policy"))) {
-      throw Fields.unsupported(map.getClass(), "it has no field of the type Ticker");
+    if (tickers.isEmpty() && dependsOnTime(Members.get(entries, "policy"))) {
+      throw UnsupportedLibraryException.report(
+          map.getClass(), "it has no field of the type Ticker");
     }
     MethodInterceptor ticker =
         call -> call.getMethod().getName().equals("read") ? nanos.get() : "virtual time";
@@ -59,14 +63,14 @@ final class CacheTime {
   }
 
   private static List<Field> tickersOf(Object map) {
-    return Reflection.fields(map).stream()
+    return ObjectField.declarations(map).stream()
         .filter(field -> field.getType().getName().equals(CAFFEINE + "Ticker"))
         .toList();
   }
 
   private static boolean dependsOnTime(Object policy) {
     return Stream.of("expireAfterWrite", "expireAfterAccess", "expireVariably", "refreshAfterWrite")
-        .anyMatch(setting -> Fields.call(policy, setting, Optional.class).isPresent());
+        .anyMatch(setting -> ((Optional<?>) Members.get(policy, setting)).isPresent());
   }
 
   /** Brings the cache's time up to that of the run. */

@@ -2,6 +2,8 @@ package dev.synod.junit.spring;
 
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.patterns.host.SimulationHook;
 import java.lang.reflect.Field;
@@ -81,7 +83,7 @@ final class DataSources {
       return known;
     }
     replacements.put(source, source);
-    boolean pool = POOLS.stream().anyMatch(name -> Reflection.is(source.getClass(), name));
+    boolean pool = POOLS.stream().anyMatch(name -> Members.is(source.getClass(), name));
     DataSource result = !pool && controlTargets(path, source) ? source : wrap(path, source);
     replacements.put(source, result);
     controlled.add(result);
@@ -93,11 +95,11 @@ final class DataSources {
    * and a set-up may call it to drop all tables.
    */
   void controlMigrations(Object bean) {
-    boolean flyway = Reflection.is(bean.getClass(), "org.flywaydb.core.Flyway");
-    if (flyway || Reflection.is(bean.getClass(), "liquibase.integration.spring.SpringLiquibase")) {
-      Object settings = flyway ? Reflection.get(bean, "getConfiguration") : bean;
-      if (Reflection.call(settings, "getDataSource") instanceof DataSource own && !controls(own)) {
-        Reflection.call(settings, "setDataSource", SimulatedDataSource.of(own, sandbox));
+    boolean flyway = Members.is(bean.getClass(), "org.flywaydb.core.Flyway");
+    if (flyway || Members.is(bean.getClass(), "liquibase.integration.spring.SpringLiquibase")) {
+      Object settings = flyway ? Members.get(bean, "getConfiguration") : bean;
+      if (Members.call(settings, "getDataSource") instanceof DataSource own && !controls(own)) {
+        Members.call(settings, "setDataSource", SimulatedDataSource.of(own, sandbox));
       }
     }
   }
@@ -131,7 +133,7 @@ final class DataSources {
     Object behind = AopProxyUtils.getSingletonTarget(source);
     return behind != null
         ? leadsToControlled(behind, visited)
-        : Reflection.fields(source).stream()
+        : ObjectField.declarations(source).stream()
             .anyMatch(field ->
                 ReflectionUtils.getField(field, source) instanceof DataSource inner
                     && leadsToControlled(inner, visited));
@@ -149,7 +151,7 @@ final class DataSources {
   /** Returns whether the data source delegates to others. */
   private boolean controlTargets(String path, DataSource source) {
     boolean delegates = false;
-    for (Field field : Reflection.fields(source)) {
+    for (Field field : ObjectField.declarations(source)) {
       String place = path + "." + field.getName();
       Object value = ReflectionUtils.getField(field, source);
       if (value instanceof DataSource target) {
@@ -188,7 +190,7 @@ final class DataSources {
     SimulatedDataSource wrapper =
         SimulatedDataSource.of(shared == null ? pool : shared.target(), sandbox);
     wrappers.put(path, wrapper);
-    return (DataSource) Reflection.proxy(pool, call -> intercept(call, wrapper));
+    return (DataSource) BeanProxies.proxy(pool, call -> intercept(call, wrapper));
   }
 
   private @Nullable Object intercept(MethodInvocation call, SimulatedDataSource wrapper)

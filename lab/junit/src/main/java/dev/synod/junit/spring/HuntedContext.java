@@ -4,6 +4,7 @@ import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Obstacle.Kind;
 import dev.synod.junit.spring.hook.InstanceHook;
@@ -86,7 +87,7 @@ final class HuntedContext {
   }
 
   static boolean createsSchema(Class<?> bean) {
-    return DATABASE_BEANS.stream().anyMatch(type -> Reflection.is(bean, type));
+    return DATABASE_BEANS.stream().anyMatch(type -> Members.is(bean, type));
   }
 
   /** Does a part of the preparation, whose failure must not keep the context from starting. */
@@ -201,8 +202,8 @@ final class HuntedContext {
   /** Spring 7 pauses a context while another is in use, and its executors then run no tasks. */
   void restartIfPaused() {
     ConfigurableApplicationContext context = first().context();
-    if (!context.isRunning() && Reflection.find(context, "restart").isPresent()) {
-      Reflection.call(context, "restart");
+    if (!context.isRunning() && Members.find(context, "restart").isPresent()) {
+      Members.call(context, "restart");
       resume();
     }
   }

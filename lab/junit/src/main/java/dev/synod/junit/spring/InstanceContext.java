@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.workers.Workers;
 import java.util.List;
@@ -181,7 +182,7 @@ final class InstanceContext
 
   /** Spring Boot announces that it accepts traffic after its runners and all other events. */
   private boolean endsStartup(ApplicationEvent event) {
-    return Reflection.is(application.configuration().getContextLoader().getClass(), BOOT_LOADER)
+    return Members.is(application.configuration().getContextLoader().getClass(), BOOT_LOADER)
         ? event instanceof AvailabilityChangeEvent<?> change
             && change.getState() == ReadinessState.ACCEPTING_TRAFFIC
             && change.getSource().equals(context)

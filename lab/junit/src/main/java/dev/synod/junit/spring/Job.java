@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,21 +71,21 @@ record Job(
   private static @Nullable Instant ask(Trigger trigger, Instant now, @Nullable Execution last) {
     SimpleTriggerContext context =
         new SimpleTriggerContext(Clock.fixed(now, ZoneId.systemDefault()));
-    if (Reflection.find(trigger, "nextExecution", context).isPresent()) {
+    if (Members.find(trigger, "nextExecution", context).isPresent()) {
       if (last != null) {
         context.update(last.due(), last.began(), last.ended());
       }
       return trigger.nextExecution(context);
     }
     if (last != null) {
-      Reflection.call(
+      Members.call(
           context,
           "update",
           Date.from(last.due()),
           Date.from(last.began()),
           Date.from(last.ended()));
     }
-    return Reflection.call(trigger, "nextExecutionTime", context) instanceof Date next
+    return Members.call(trigger, "nextExecutionTime", context) instanceof Date next
         ? next.toInstant()
         : null;
   }

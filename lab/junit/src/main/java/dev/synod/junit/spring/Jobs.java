@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.workers.Origin;
 import dev.synod.junit.spring.workers.Workers;
@@ -105,7 +106,7 @@ final class Jobs {
 
   /** Spring's default scheduler has one thread, so the jobs of an instance never overlap. */
   private static JobFuture.Pool poolOf(@Nullable Object scheduler) {
-    Object target = scheduler == null ? null : Reflection.target(scheduler);
+    Object target = scheduler == null ? null : BeanProxies.target(scheduler);
     if (target instanceof ThreadPoolTaskScheduler threads) {
       return new JobFuture.Pool(threads.getScheduledThreadPoolExecutor().getCorePoolSize());
     }
@@ -113,7 +114,7 @@ final class Jobs {
       return new JobFuture.Pool(Integer.MAX_VALUE);
     }
     if (target != null) {
-      for (Field field : Reflection.fields(target)) {
+      for (Field field : ObjectField.declarations(target)) {
         if (ReflectionUtils.getField(field, target)
             instanceof ScheduledThreadPoolExecutor threads) {
           return new JobFuture.Pool(Math.max(1, threads.getCorePoolSize()));
@@ -126,7 +127,7 @@ final class Jobs {
   /** Returns a scheduler bean whose tasks run in simulations instead. */
   Object control(TaskScheduler scheduler) {
     JobFuture.Pool pool = poolOf(scheduler);
-    return Reflection.proxy(
+    return BeanProxies.proxy(
         scheduler,
         call ->
             call.getMethod().getName().startsWith("schedule")

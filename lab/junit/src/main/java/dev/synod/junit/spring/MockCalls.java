@@ -1,8 +1,8 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
-import dev.synod.junit.spring.remote.Fields;
 import dev.synod.junit.spring.remote.StandIn;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +18,6 @@ import org.mockito.mock.MockCreationSettings;
 /** The calls of mocks. This class is loaded only if there is a mock, and so Mockito. */
 final class MockCalls {
 
-  /** Mockito's outer handler, which notifies listeners, keeps the one with the stubs here. */
-  private static final String INNER_HANDLER = "mockHandler";
-
   /** Makes the calls of a mock. */
   interface Interceptor {
     @Nullable Object call(StandIn method, @Nullable Object[] arguments, StandIn.Target stubs)
@@ -33,9 +30,10 @@ final class MockCalls {
   @SuppressWarnings("unchecked") // A handler serves a mock of any type.
   static void intercept(RunThreads threads, Object mock, Interceptor interceptor) {
     MockHandler<?> outer = Mockito.mockingDetails(mock).getMockHandler();
-    MockHandler<Object> inner = Fields.require(outer, INNER_HANDLER, MockHandler.class);
-    Fields.set(outer, INNER_HANDLER, new Handler(inner, interceptor));
-    threads.resources().onEnd(() -> Fields.set(outer, INNER_HANDLER, inner));
+    // Mockito's outer handler notifies listeners. The inner one has the stubs.
+    MockHandler<Object> inner = PrivateMember.MOCKITO_HANDLER.require(outer, MockHandler.class);
+    PrivateMember.MOCKITO_HANDLER.set(outer, new Handler(inner, interceptor));
+    threads.resources().onEnd(() -> PrivateMember.MOCKITO_HANDLER.set(outer, inner));
   }
 
   /** Returns a supplier of the calls since now, which Mockito itself remembers. */

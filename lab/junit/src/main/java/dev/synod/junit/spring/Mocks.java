@@ -1,7 +1,8 @@
 package dev.synod.junit.spring;
 
 import dev.synod.core.api.Internal;
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.PrivateMember;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,20 +12,19 @@ import org.jspecify.annotations.Nullable;
 public final class Mocks {
 
   private static final @Nullable Class<?> MOCKITO =
-      Reflection.type("org.mockito.Mockito").orElse(null);
+      Members.type("org.mockito.Mockito").orElse(null);
 
   private Mocks() {}
 
   /** Whether an object is a mock. A spy is not, because it runs the code of the application. */
   public static boolean isMock(Object object) {
-    return details(object).filter(mock -> !(Boolean) Reflection.get(mock, "isSpy")).isPresent();
+    return details(object).filter(mock -> !(Boolean) Members.get(mock, "isSpy")).isPresent();
   }
 
   /** Returns the object that holds the stubs and recorded invocations of a mock or spy. */
   static Optional<Object> stubsAndInvocations(Object object) {
     return details(object)
-        .map(mock ->
-            Reflection.get(Reflection.get(mock, "getMockHandler"), "getInvocationContainer"));
+        .map(mock -> Members.get(Members.get(mock, "getMockHandler"), "getInvocationContainer"));
   }
 
   /**
@@ -50,12 +50,12 @@ public final class Mocks {
 
   @SuppressWarnings("unchecked") // Only elements of such a list are added.
   private static List<Object> stubsIn(Object container) {
-    return Fields.require(container, "stubbed", List.class);
+    return PrivateMember.MOCKITO_STUBS.require(container, List.class);
   }
 
   private static Optional<Object> details(Object object) {
     return Optional.ofNullable(MOCKITO)
-        .map(mockito -> Reflection.get(mockito, "mockingDetails", object))
-        .filter(details -> (Boolean) Reflection.get(details, "isMock"));
+        .map(mockito -> Members.get(mockito, "mockingDetails", object))
+        .filter(details -> (Boolean) Members.get(details, "isMock"));
   }
 }

@@ -1,6 +1,9 @@
 package dev.synod.junit.spring;
 
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
+import dev.synod.junit.reflect.UnsupportedLibraryException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +25,8 @@ final class PersistenceMemory {
 
   private static final List<String> ENTITY_FACTORIES =
       List.of("jakarta.persistence.EntityManagerFactory", "javax.persistence.EntityManagerFactory");
-  private static final List<String> RANGE_FIELDS = List.of("noTenantState", "tenantSpecificState");
+  private static final List<PrivateMember> RANGE_FIELDS =
+      List.of(PrivateMember.HIBERNATE_RANGE, PrivateMember.HIBERNATE_TENANT_RANGES);
 
   /** The second keeps its range in the thread, which ends with the run. */
   private static final List<String> WITHOUT_RANGE =
@@ -39,18 +43,18 @@ final class PersistenceMemory {
       beansOf(beans, type).forEach(this::addEntityFactory);
     }
     for (Object factory : beansOf(beans, "org.apache.ibatis.session.SqlSessionFactory")) {
-      mappers.add(Reflection.get(factory, "getConfiguration"));
+      mappers.add(Members.get(factory, "getConfiguration"));
     }
   }
 
   static Collection<?> beansOf(ListableBeanFactory beans, String type) {
-    return Reflection.type(type)
+    return Members.type(type)
         .<Collection<?>>map(found -> beans.getBeansOfType(found, false, true).values())
         .orElse(List.of());
   }
 
   private void addEntityFactory(Object entityFactory) {
-    Reflection.type("org.hibernate.engine.spi.SessionFactoryImplementor")
+    Members.type("org.hibernate.engine.spi.SessionFactoryImplementor")
         .map(type -> unwrap(entityFactory, type))
         .ifPresentOrElse(this::addHibernate, () -> otherFactories.add(entityFactory));
   }
@@ -58,7 +62,7 @@ final class PersistenceMemory {
   /** Returns null if Hibernate is on the class path, but the factory is another provider's. */
   private static @Nullable Object unwrap(Object entityFactory, Class<?> type) {
     try {
-      return Reflection.call(entityFactory, "unwrap", type);
+      return Members.call(entityFactory, "unwrap", type);
     } catch (RuntimeException failure) {
       if (failure.getClass().getSimpleName().equals("PersistenceException")) {
         return null;
@@ -69,20 +73,18 @@ final class PersistenceMemory {
 
   private void addHibernate(Object factory) {
     sessionFactories.add(factory);
-    if (Reflection.find(factory, "getMappingMetamodel").isPresent()) {
+    if (Members.find(factory, "getMappingMetamodel").isPresent()) {
       Consumer<Object> each = this::addGenerator;
-      Reflection.call(
-          Reflection.get(factory, "getMappingMetamodel"), "forEachEntityDescriptor", each);
-    } else if (Reflection.get(Reflection.get(factory, "getMetamodel"), "entityPersisters")
+      Members.call(Members.get(factory, "getMappingMetamodel"), "forEachEntityDescriptor", each);
+    } else if (Members.get(Members.get(factory, "getMetamodel"), "entityPersisters")
         instanceof Map<?, ?> persisters) {
       persisters.values().forEach(this::addGenerator);
     }
   }
 
   private void addGenerator(Object persister) {
-    boolean recent = Reflection.find(persister, "getGenerator").isPresent();
-    Object generator =
-        Reflection.call(persister, recent ? "getGenerator" : "getIdentifierGenerator");
+    boolean recent = Members.find(persister, "getGenerator").isPresent();
+    Object generator = Members.call(persister, recent ? "getGenerator" : "getIdentifierGenerator");
     if (generator != null) {
       generators.add(generator);
       addOptimizers(generator);
@@ -91,14 +93,14 @@ final class PersistenceMemory {
 
   /** Some generators, such as the native one, delegate to another. */
   private void addOptimizers(Object generator) {
-    for (Field field : Reflection.fields(generator)) {
+    for (Field field : ObjectField.declarations(generator)) {
       Object value = ReflectionUtils.getField(field, generator);
       if (value == null) {
         continue;
       }
-      if (Reflection.is(value.getClass(), "org.hibernate.id.enhanced.Optimizer")) {
+      if (Members.is(value.getClass(), "org.hibernate.id.enhanced.Optimizer")) {
         optimizers.add(requireKnown(value));
-      } else if (Reflection.is(value.getClass(), "org.hibernate.id.IdentifierGenerator")) {
+      } else if (Members.is(value.getClass(), "org.hibernate.id.IdentifierGenerator")) {
         addOptimizers(value);
       }
     }
@@ -108,8 +110,10 @@ final class PersistenceMemory {
   private static Object requireKnown(Object optimizer) {
     if (optimizer.getClass().getName().startsWith("org.hibernate.")
         && !WITHOUT_RANGE.contains(optimizer.getClass().getSimpleName())
-        && !RANGE_FIELDS.stream().allMatch(name -> Fields.has(optimizer, name))) {
-      throw Fields.unsupported(optimizer.getClass(), "it lacks the fields " + RANGE_FIELDS);
+        && !RANGE_FIELDS.stream().allMatch(field -> field.isIn(optimizer))) {
+      throw UnsupportedLibraryException.report(
+          optimizer.getClass(),
+          "it lacks the fields " + RANGE_FIELDS.stream().map(PrivateMember::member).toList());
     }
     return optimizer;
   }
@@ -123,37 +127,37 @@ final class PersistenceMemory {
   boolean cachesRows() {
     return !otherFactories.isEmpty()
         || sessionFactories.stream()
-            .map(factory -> Reflection.get(factory, "getCache").getClass().getSimpleName())
+            .map(factory -> Members.get(factory, "getCache").getClass().getSimpleName())
             .anyMatch(cache -> !cache.equals("DisabledCaching"))
         || mappers.stream()
-            .anyMatch(each -> !((Collection<?>) Reflection.get(each, "getCaches")).isEmpty());
+            .anyMatch(each -> !((Collection<?>) Members.get(each, "getCaches")).isEmpty());
   }
 
   void clear() {
     for (Object factory : sessionFactories) {
-      Reflection.call(Reflection.get(factory, "getCache"), "evictAllRegions");
+      Members.call(Members.get(factory, "getCache"), "evictAllRegions");
     }
     for (Object factory : otherFactories) {
       // Unlike Hibernate, EclipseLink shares a cache of all entities by default.
-      Object cache = Reflection.call(factory, "getCache");
+      Object cache = Members.call(factory, "getCache");
       if (cache != null) {
-        Reflection.call(cache, "evictAll");
+        Members.call(cache, "evictAll");
       }
     }
     optimizers.forEach(PersistenceMemory::forgetRange);
     for (Object configuration : mappers) {
-      for (Object cache : (Collection<?>) Reflection.get(configuration, "getCaches")) {
+      for (Object cache : (Collection<?>) Members.get(configuration, "getCaches")) {
         // The collection also holds markers for ambiguous names.
-        if (Reflection.is(cache.getClass(), "org.apache.ibatis.cache.Cache")) {
-          Reflection.call(cache, "clear");
+        if (Members.is(cache.getClass(), "org.apache.ibatis.cache.Cache")) {
+          Members.call(cache, "clear");
         }
       }
     }
   }
 
   private static void forgetRange(Object optimizer) {
-    for (Field field : Reflection.fields(optimizer)) {
-      if (RANGE_FIELDS.contains(field.getName())) {
+    for (Field field : ObjectField.declarations(optimizer)) {
+      if (RANGE_FIELDS.stream().anyMatch(range -> range.member().equals(field.getName()))) {
         ReflectionUtils.setField(field, optimizer, null);
       } else if (field.getType() == Lock.class) {
         // The optimizer holds its lock while it queries the sequence, where threads switch.

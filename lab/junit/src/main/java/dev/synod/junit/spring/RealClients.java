@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.StandIn;
 import dev.synod.junit.spring.workers.OrdinaryTests;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 
@@ -59,8 +61,8 @@ final class RealClients {
 
   /** The startup of a hunt's second instance runs on a real thread, but must not send mail. */
   static Object withoutMail(Object bean) {
-    return Reflection.is(bean.getClass(), MAIL_SENDER)
-        ? Reflection.proxy(
+    return Members.is(bean.getClass(), MAIL_SENDER)
+        ? BeanProxies.proxy(
             bean, call -> call.getMethod().getName().equals("send") ? null : call.proceed())
         : bean;
   }
@@ -73,8 +75,8 @@ final class RealClients {
   /** The same, even if the client is cast. */
   static Object proxy(String name, Object bean, boolean hunted) {
     for (Client client : CLIENTS) {
-      if (Reflection.is(bean.getClass(), client.type())) {
-        return Reflection.proxy(
+      if (Members.is(bean.getClass(), client.type())) {
+        return BeanProxies.proxy(
             bean,
             call -> {
               RunThreads threads = RunThreads.current();
@@ -99,13 +101,13 @@ final class RealClients {
     List<@Nullable Object> messages = new ArrayList<>();
     for (Object one : given instanceof Object[] many ? many : new Object[] {given}) {
       Object message = one;
-      if (one != null && Reflection.is(one.getClass(), PREPARATOR)) {
-        message = Reflection.get(sender, "createMimeMessage");
-        Reflection.call(one, "prepare", message);
+      if (one != null && Members.is(one.getClass(), PREPARATOR)) {
+        message = Members.get(sender, "createMimeMessage");
+        Members.call(one, "prepare", message);
       }
       messages.add(message);
     }
-    Class<?> type = Reflection.type(MAIL_SENDER).orElseThrow();
+    Class<?> type = Members.type(MAIL_SENDER).orElseThrow();
     MethodCall call = new MethodCall(type, send.getMethod(), messages.toArray());
     return new StandIn(type, send.getMethod()).command(threads, call, () -> null);
   }
@@ -126,8 +128,8 @@ final class RealClients {
   @SuppressWarnings("ReferenceEquality") // The proxy's equals method compares by identity.
   static void refuseServerRequests(Application application, ConfigurableListableBeanFactory beans) {
     Class<?> filter =
-        Reflection.type("jakarta.servlet.Filter")
-            .or(() -> Reflection.type("javax.servlet.Filter"))
+        Members.type("jakarta.servlet.Filter")
+            .or(() -> Members.type("javax.servlet.Filter"))
             .orElse(null);
     if (filter == null) {
       return;
@@ -140,7 +142,11 @@ final class RealClients {
                 if (RunThreads.current() == null) {
                   OrdinaryTests.serve(application.instances().getFirst().workers());
                 }
-                yield Reflection.callThrowing(arguments[2], "doFilter", arguments[0], arguments[1]);
+                Object[] passed = {arguments[0], arguments[1]};
+                yield AopUtils.invokeJoinpointUsingReflection(
+                    arguments[2],
+                    Members.find(arguments[2], "doFilter", passed).orElseThrow(),
+                    passed);
               }
               case "getOrder" -> Ordered.HIGHEST_PRECEDENCE;
               case "hashCode" -> System.identityHashCode(proxy);

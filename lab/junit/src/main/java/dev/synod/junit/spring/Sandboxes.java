@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.junit.jdbc.Sandbox;
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.spring.workers.OrdinaryTests;
 import dev.synod.junit.time.SetUpClock;
 import java.lang.reflect.Field;
@@ -90,7 +91,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
       if (Settings.coverClass(outer.getClass()) || !hasSetUp(outer.getClass())) {
         continue;
       }
-      for (Field field : Reflection.fields(outer)) {
+      for (Field field : ObjectField.declarations(outer)) {
         Map<String, ?> own =
             isInjected(field) ? beans.getBeansOfType(field.getType(), false, true) : Map.of();
         if (!own.isEmpty() && !own.containsValue(ReflectionUtils.getField(field, outer))) {

@@ -1,5 +1,7 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.Schema.Origin;
 import java.io.IOException;
 import java.util.Collection;
@@ -8,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
-import org.springframework.util.ReflectionUtils;
 
 /** Finds out what has created the tables of a context. */
 final class Schemas {
@@ -38,7 +39,7 @@ final class Schemas {
                 || MIGRATIONS.stream().anyMatch(pattern -> exists(context, pattern)));
     List<String> others =
         DRIVERS.stream()
-            .filter(driver -> engine.equals("H2") && Reflection.type(driver.getLast()).isPresent())
+            .filter(driver -> engine.equals("H2") && Members.type(driver.getLast()).isPresent())
             .map(List::getFirst)
             .toList();
     return new Schema(engine, origin, unused, others);
@@ -67,7 +68,7 @@ final class Schemas {
   private static List<String> hibernateActions(ApplicationContext context) {
     return Stream.of("jakarta", "javax")
         .flatMap(api -> beans(context, api + ".persistence.EntityManagerFactory").stream())
-        .map(factory -> (Map<?, ?>) Reflection.get(factory, "getProperties"))
+        .map(factory -> (Map<?, ?>) Members.get(factory, "getProperties"))
         .flatMap(properties -> HIBERNATE_ACTIONS.stream().map(properties::get))
         .filter(Objects::nonNull)
         .map(action -> action.toString().strip())
@@ -85,9 +86,7 @@ final class Schemas {
   }
 
   private static boolean hasRun(Object liquibase) {
-    return Reflection.fields(liquibase).stream()
-        .filter(field -> field.getName().equals("shouldRun"))
-        .noneMatch(field -> Boolean.FALSE.equals(ReflectionUtils.getField(field, liquibase)));
+    return !Boolean.FALSE.equals(PrivateMember.LIQUIBASE_ENABLED.get(liquibase));
   }
 
   private static Collection<?> beans(ApplicationContext context, String type) {

@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Obstacle.Kind;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public final class SimulatedApplication {
    */
   public static boolean takesPart(Class<?> testClass) {
     return isHunting()
-        && Reflection.type(SPRING_BOOT).isPresent()
+        && Members.type(SPRING_BOOT).isPresent()
         && Settings.anywhereIn(testClass).isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
@@ -41,7 +42,7 @@ final class SimulatedCaches {
       return caches;
     }
     Map<Cache, Cache> proxies = Collections.synchronizedMap(new IdentityHashMap<>());
-    return Reflection.proxy(
+    return BeanProxies.proxy(
         caches,
         call -> {
           RunThreads threads = RunThreads.current();
@@ -73,7 +74,7 @@ final class SimulatedCaches {
     Class<?> type = caches.getClass();
     List<Class<?>> kept = new ArrayList<>(ClassUtils.getAllInterfacesAsSet(caches));
     kept.add(Object.class);
-    return !Reflection.isExtensible(type)
+    return !BeanProxies.isExtensible(type)
         && !usesServer(caches)
         && Arrays.stream(type.getDeclaredMethods())
             .filter(method ->
@@ -103,13 +104,13 @@ final class SimulatedCaches {
   private static Cache simulated(Cache cache, Map<Cache, Cache> proxies)
       throws ReflectiveOperationException {
     if (cache.getClass().getName().equals(TRANSACTION_AWARE)) {
-      Cache target = (Cache) Reflection.get(cache, "getTargetCache");
-      return Reflection.create(cache.getClass(), simulated(target, proxies));
+      Cache target = (Cache) Members.get(cache, "getTargetCache");
+      return Members.create(cache.getClass(), simulated(target, proxies));
     }
     return cache instanceof Advised
         ? cache
         : proxies.computeIfAbsent(
-            cache, real -> (Cache) Reflection.proxy(real, new Steps(real, new CacheTime(real))));
+            cache, real -> (Cache) BeanProxies.proxy(real, new Steps(real, new CacheTime(real))));
   }
 
   /** Returns the maps in which the cache managers among some beans keep their entries. */

@@ -7,6 +7,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.jdbc.Journal;
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.spring.Obstacle.Kind;
 import dev.synod.junit.time.StartTime;
 import java.sql.SQLException;
@@ -261,7 +262,7 @@ public final class Stage {
           boolean hasOwnMock =
               application.owns(bean.getClass())
                   && !beans.isExternal(name, bean)
-                  && Reflection.fields(bean).stream()
+                  && ObjectField.declarations(bean).stream()
                       .map(field -> ReflectionUtils.getField(field, bean))
                       .anyMatch(value ->
                           value != null

@@ -73,7 +73,7 @@ final class StarterBeans {
     } else if (!OMITTED.contains(type.substring(PACKAGE.length()))) {
       return bean;
     }
-    return Reflection.proxy(
+    return BeanProxies.proxy(
         bean, call -> call.getMethod().getName().equals("start") ? null : call.proceed());
   }
 

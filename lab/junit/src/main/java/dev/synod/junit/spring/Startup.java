@@ -1,11 +1,12 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.memory.Snapshot;
 import dev.synod.junit.spring.workers.Crew;
 import dev.synod.junit.spring.workers.Origin;
 import dev.synod.junit.spring.workers.Origin.Phase;
 import dev.synod.junit.spring.workers.Workers;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -178,7 +179,7 @@ final class Startup {
   }
 
   private boolean isLateLoader(Object bean) {
-    return lateLoaders.stream().anyMatch(type -> type.isInstance(Reflection.target(bean)));
+    return lateLoaders.stream().anyMatch(type -> type.isInstance(BeanProxies.target(bean)));
   }
 
   /**
@@ -241,13 +242,9 @@ final class Startup {
   }
 
   private boolean isRepeated(ApplicationListener<?> listener, List<String> skipped) {
-    if (listener instanceof ApplicationListenerMethodAdapter) {
-      for (Field field : Reflection.fields(listener)) {
-        if (field.getName().equals("beanName")
-            && ReflectionUtils.getField(field, listener) instanceof String name) {
-          return isRepeated(name, skipped);
-        }
-      }
+    if (listener instanceof ApplicationListenerMethodAdapter
+        && PrivateMember.LISTENER_BEAN.get(listener) instanceof String name) {
+      return isRepeated(name, skipped);
     }
     return (isOwn(listener)
             || workers.starters(Phase.STARTED).stream()
@@ -261,7 +258,7 @@ final class Startup {
   }
 
   private boolean isOwn(Object bean) {
-    Object target = Reflection.target(bean);
+    Object target = BeanProxies.target(bean);
     return application.owns(target.getClass()) && !Mocks.isMock(target);
   }
 
@@ -302,7 +299,7 @@ final class Startup {
       }
     }
     if (bean instanceof InitializingBean) {
-      Reflection.find(bean, "afterPropertiesSet")
+      Members.find(bean, "afterPropertiesSet")
           .filter(method -> !methods.contains(method))
           .ifPresent(methods::add);
     }

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.memory.Snapshot;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
@@ -78,7 +79,7 @@ final class StateMemory {
         .flatMap(snapshot -> snapshot.changedFields().stream())
         // A reset of a mock replaces this field of its generated class.
         .filter(field -> !field.endsWith(".mockitoInterceptor"))
-        .filter(field -> Reflection.type(ownerOf(field)).filter(own).isPresent())
+        .filter(field -> Members.type(ownerOf(field)).filter(own).isPresent())
         .map(field -> field.substring(ownerOf(field).replace('$', '.').lastIndexOf('.') + 1))
         .distinct()
         .toList();

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Field;
@@ -50,7 +51,7 @@ final class Substitutes {
 
   private static List<Field> fields(Object holder) {
     try {
-      return holder.getClass().isHidden() ? List.of() : Reflection.fields(holder);
+      return holder.getClass().isHidden() ? List.of() : ObjectField.declarations(holder);
     } catch (IllegalStateException | NoClassDefFoundError optionalDependency) {
       return List.of();
     }

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.reflect.Members;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestTransaction {
 
   private static final @Nullable Class<?> SYNCHRONIZATION =
-      Reflection.type("org.springframework.transaction.support.TransactionSynchronizationManager")
+      Members.type("org.springframework.transaction.support.TransactionSynchronizationManager")
           .orElse(null);
 
   private TestTransaction() {}
@@ -22,18 +23,18 @@ public final class TestTransaction {
   /** Whether the calling thread has a transaction. */
   public static boolean isActive() {
     return SYNCHRONIZATION != null
-        && (Boolean) Reflection.get(SYNCHRONIZATION, "isActualTransactionActive");
+        && (Boolean) Members.get(SYNCHRONIZATION, "isActualTransactionActive");
   }
 
   /** Sends the changes that the persistence contexts hold back. */
   public static void flush() {
     if (SYNCHRONIZATION == null
-        || (Boolean) Reflection.get(SYNCHRONIZATION, "isCurrentTransactionReadOnly")) {
+        || (Boolean) Members.get(SYNCHRONIZATION, "isCurrentTransactionReadOnly")) {
       return;
     }
     for (Object entities : persistenceContexts()) {
-      if ((Boolean) Reflection.get(entities, "isJoinedToTransaction")) {
-        Reflection.call(entities, "flush");
+      if ((Boolean) Members.get(entities, "isJoinedToTransaction")) {
+        Members.call(entities, "flush");
       }
     }
   }
@@ -45,12 +46,12 @@ public final class TestTransaction {
   public static Set<String> loadedTables() {
     Set<String> tables = new TreeSet<>();
     for (Object entities : persistenceContexts()) {
-      Object session = Reflection.get(entities, "getDelegate");
-      if (Reflection.is(session.getClass(), "org.hibernate.Session")) {
-        Object keys = Reflection.get(Reflection.get(session, "getStatistics"), "getEntityKeys");
+      Object session = Members.get(entities, "getDelegate");
+      if (Members.is(session.getClass(), "org.hibernate.Session")) {
+        Object keys = Members.get(Members.get(session, "getStatistics"), "getEntityKeys");
         for (Object key : (Set<?>) keys) {
-          Object persister = Reflection.get(key, "getPersister");
-          for (Object table : (Object[]) Reflection.get(persister, "getPropertySpaces")) {
+          Object persister = Members.get(key, "getPersister");
+          for (Object table : (Object[]) Members.get(persister, "getPropertySpaces")) {
             tables.add(table.toString().replaceAll(".*\\.|[\"`]", "").toLowerCase(Locale.ROOT));
           }
         }
@@ -62,10 +63,10 @@ public final class TestTransaction {
   private static List<Object> persistenceContexts() {
     List<Object> all = new ArrayList<>();
     if (SYNCHRONIZATION != null && isActive()) {
-      Map<?, ?> resources = (Map<?, ?>) Reflection.get(SYNCHRONIZATION, "getResourceMap");
+      Map<?, ?> resources = (Map<?, ?>) Members.get(SYNCHRONIZATION, "getResourceMap");
       for (Object holder : resources.values()) {
-        if (Reflection.is(holder.getClass(), "org.springframework.orm.jpa.EntityManagerHolder")) {
-          all.add(Reflection.get(holder, "getEntityManager"));
+        if (Members.is(holder.getClass(), "org.springframework.orm.jpa.EntityManagerHolder")) {
+          all.add(Members.get(holder, "getEntityManager"));
         }
       }
     }

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.reflect.Members;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +31,17 @@ public record ThreadContext(@Nullable Object user, boolean inRequest) {
   private static final String TEST_SECURITY =
       "org.springframework.security.test.context.TestSecurityContextHolder";
 
-  private static final @Nullable Class<?> HOLDER = Reflection.type(SECURITY).orElse(null);
-  private static final @Nullable Class<?> TEST_HOLDER = Reflection.type(TEST_SECURITY).orElse(null);
+  private static final @Nullable Class<?> HOLDER = Members.type(SECURITY).orElse(null);
+  private static final @Nullable Class<?> TEST_HOLDER = Members.type(TEST_SECURITY).orElse(null);
   private static final boolean WEB =
-      Reflection.type("org.springframework.web.context.request.RequestContextHolder").isPresent();
+      Members.type("org.springframework.web.context.request.RequestContextHolder").isPresent();
 
   /** Returns the context of the calling thread. */
   public static ThreadContext capture() {
     return new ThreadContext(
         HOLDER == null
             ? null
-            : Reflection.call(Reflection.get(HOLDER, "getContext"), "getAuthentication"),
+            : Members.call(Members.get(HOLDER, "getContext"), "getAuthentication"),
         WEB && Servlets.inRequest());
   }
 
@@ -69,17 +70,16 @@ public record ThreadContext(@Nullable Object user, boolean inRequest) {
 
   /** Returns a new SecurityContext with this Authentication. Spring Security must be present. */
   public static Object securityContext(@Nullable Object user) {
-    Object security = Reflection.get(Objects.requireNonNull(HOLDER), "createEmptyContext");
+    Object security = Members.get(Objects.requireNonNull(HOLDER), "createEmptyContext");
     if (user != null) {
-      Reflection.call(security, "setAuthentication", user);
+      Members.call(security, "setAuthentication", user);
     }
     return security;
   }
 
   private void bindUser() {
     if (HOLDER != null) {
-      Reflection.call(
-          TEST_HOLDER == null ? HOLDER : TEST_HOLDER, "setContext", securityContext(user));
+      Members.call(TEST_HOLDER == null ? HOLDER : TEST_HOLDER, "setContext", securityContext(user));
     }
   }
 
@@ -100,16 +100,16 @@ public record ThreadContext(@Nullable Object user, boolean inRequest) {
     static void beginRequest(ApplicationContext application) {
       Object servlets =
           application instanceof WebApplicationContext
-              ? Reflection.call(application, "getServletContext")
+              ? Members.call(application, "getServletContext")
               : null;
       try {
         Object request =
             servlets == null
                 ? MockHttpServletRequest.class.getConstructor().newInstance()
-                : Reflection.create(MockHttpServletRequest.class, servlets);
+                : Members.create(MockHttpServletRequest.class, servlets);
         Object response = MockHttpServletResponse.class.getConstructor().newInstance();
         RequestContextHolder.setRequestAttributes(
-            Reflection.create(ServletRequestAttributes.class, request, response));
+            Members.create(ServletRequestAttributes.class, request, response));
       } catch (ReflectiveOperationException changed) {
         throw new IllegalStateException("this version of Spring Test is not supported", changed);
       }

@@ -214,7 +214,7 @@ class HuntedApplicationTest {
     return new TransactionTemplate(context.getBean(JpaTransactionManager.class))
         .execute(status -> {
           status.setRollbackOnly();
-          return work.apply(((Office) Reflection.target(office)).entities);
+          return work.apply(((Office) BeanProxies.target(office)).entities);
         });
   }
 
@@ -377,7 +377,7 @@ class HuntedApplicationTest {
 
   @Test
   void aMockThatOnlyTheFirstInstanceHasRulesOutTwo() {
-    Office target = (Office) Reflection.target(office);
+    Office target = (Office) BeanProxies.target(office);
     EntityManager real = target.entities;
     ReflectionTestUtils.setField(target, "entities", mock(EntityManager.class));
     State state = application.capture();

@@ -1,7 +1,7 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.JoinedRows;
-import dev.synod.junit.jdbc.driver.Reflection;
 import dev.synod.junit.jdbc.server.Worker;
 import dev.synod.junit.jdbc.statement.Sql;
 import java.lang.reflect.Method;
@@ -107,7 +107,7 @@ final class Batch implements Payload {
               real.addBatch(entry.sql().sent());
             }
           }
-          return Reflection.invoke(real, method, new Object[0]);
+          return DriverCalls.invoke(real, method, new Object[0]);
         };
     return new Part(
         Entry.statements(part),

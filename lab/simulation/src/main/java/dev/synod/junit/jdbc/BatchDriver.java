@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.statement.Footprint;
 import dev.synod.junit.jdbc.statement.Sql;
@@ -57,7 +57,7 @@ enum BatchDriver {
     try {
       if (name.startsWith("PostgreSQL")) {
         Object executor =
-            Reflection.get(unwrap(real, "org.postgresql.jdbc.PgConnection"), "getQueryExecutor");
+            DriverCalls.get(unwrap(real, "org.postgresql.jdbc.PgConnection"), "getQueryExecutor");
         boolean pieces = returnsKeys || entries.size() > LONGEST_TRANSACTION;
         return (inserts && isOn(executor, "isReWriteBatchedInsertsEnabled"))
                 || (pieces && lease.autoCommit)
@@ -68,7 +68,7 @@ enum BatchDriver {
         Object own = unwrap(real, "com.mysql.cj.jdbc.JdbcConnection");
         Properties settings =
             (Properties)
-                Reflection.get(Reflection.get(own, "getPropertySet"), "exposeAsProperties");
+                DriverCalls.get(DriverCalls.get(own, "getPropertySet"), "exposeAsProperties");
         return "true".equalsIgnoreCase(settings.getProperty("rewriteBatchedStatements"))
                 || "false".equalsIgnoreCase(settings.getProperty("continueBatchOnError"))
             ? COMBINING
@@ -76,7 +76,7 @@ enum BatchDriver {
       }
       if (name.startsWith("MariaDB")) {
         Object own = unwrap(real, "org.mariadb.jdbc.Connection");
-        Object settings = Reflection.get(Reflection.get(own, "getContext"), "getConf");
+        Object settings = DriverCalls.get(DriverCalls.get(own, "getContext"), "getConf");
         boolean bulk =
             isOn(settings, "useBulkStmts")
                 || (inserts && isOn(settings, "useBulkStmtsForInserts"))
@@ -91,11 +91,11 @@ enum BatchDriver {
   }
 
   private static boolean isOn(Object settings, String getter) {
-    return Reflection.get(settings, getter).equals(true);
+    return DriverCalls.get(settings, getter).equals(true);
   }
 
   private static Object unwrap(Connection connection, String type) throws SQLException {
-    return connection.unwrap(Reflection.load(connection, type));
+    return connection.unwrap(DriverCalls.load(connection, type));
   }
 
   /** Whether the entries after a failed one are not executed. */

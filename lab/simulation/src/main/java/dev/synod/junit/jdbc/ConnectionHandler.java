@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Hikari;
 import dev.synod.junit.jdbc.server.IgnoredTimeouts;
 import dev.synod.junit.jdbc.server.Session;
@@ -31,7 +31,7 @@ final class ConnectionHandler implements InvocationHandler {
       throws SQLException {
     Object[] values = given == null ? new Object[0] : given;
     Connection real = lease.session.real();
-    Worker.Call call = () -> Reflection.invoke(real, method, values);
+    Worker.Call call = () -> DriverCalls.invoke(real, method, values);
     switch (method.getName()) {
       case "close" -> lease.close();
       case "abort" -> lease.lose();
@@ -94,7 +94,7 @@ final class ConnectionHandler implements InvocationHandler {
       if (!Hikari.keeps(lease.pool.original, method.getName())) {
         boolean schema = method.getName().equals("setSchema");
         String before = schema ? real.getSchema() : real.getCatalog();
-        lease.restores.add(() -> Reflection.invoke(real, method, new Object[] {before}));
+        lease.restores.add(() -> DriverCalls.invoke(real, method, new Object[] {before}));
       }
       if (!session.source.isPool() || Hikari.keeps(lease.pool.original, method.getName())) {
         lease.borrowing.changed(session, "Connection." + method.getName());
@@ -130,7 +130,7 @@ final class ConnectionHandler implements InvocationHandler {
     Worker.Call create =
         () -> {
           if (!forward || method.getName().equals("prepareCall")) {
-            return Reflection.invoke(real, method, sent);
+            return DriverCalls.invoke(real, method, sent);
           }
           return sql == null
               ? real.createStatement(scroll, ResultSet.CONCUR_READ_ONLY)
@@ -141,6 +141,6 @@ final class ConnectionHandler implements InvocationHandler {
     boolean returnsKeys = options == 1 && !values[1].equals(Statement.NO_GENERATED_KEYS);
     Batch.Origin origin = new Batch.Origin(statement, create, !plain, returnsKeys);
     return (Statement)
-        Reflection.proxy(method.getReturnType(), new StatementHandler(lease, origin, sql));
+        DriverCalls.proxy(method.getReturnType(), new StatementHandler(lease, origin, sql));
   }
 }

@@ -3,7 +3,7 @@ package dev.synod.junit.jdbc;
 import dev.synod.junit.jdbc.clone.Clone;
 import dev.synod.junit.jdbc.clone.Disposable;
 import dev.synod.junit.jdbc.driver.ConnectionFilter;
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.h2.H2Engine;
 import dev.synod.junit.jdbc.mysql.MysqlData;
@@ -15,6 +15,7 @@ import dev.synod.junit.jdbc.postgres.PostgresPolicies;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.time.SetUpClock;
 import dev.synod.junit.time.StoredTimes;
 import java.lang.reflect.Proxy;
@@ -85,8 +86,8 @@ final class DatabaseClock {
   private void listen(Control control) throws SQLException {
     if (!installed) {
       Object database = H2Engine.embeddedDatabase(control).orElseThrow();
-      Object before = Reflection.read(database, "eventListener");
-      Class<?> type = Reflection.load(database, "org.h2.api.DatabaseEventListener");
+      Object before = PrivateMember.H2_LISTENER.get(database);
+      Class<?> type = DriverCalls.load(database, "org.h2.api.DatabaseEventListener");
       Object listener =
           Proxy.newProxyInstance(
               type.getClassLoader(),
@@ -94,11 +95,11 @@ final class DatabaseClock {
               (proxy, method, values) -> {
                 Instant time = time();
                 if (time != null && H2Engine.isStatementStart(method, values)) {
-                  h2Sessions.forEach(each -> Reflection.write(each, "commandStartOrEnd", time));
+                  h2Sessions.forEach(each -> PrivateMember.H2_COMMAND_TIME.set(each, time));
                 }
-                return before == null ? null : Reflection.invoke(before, method, values);
+                return before == null ? null : DriverCalls.invoke(before, method, values);
               });
-      Reflection.call(database, "setEventListener", listener);
+      DriverCalls.call(database, "setEventListener", listener);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.synod.junit.jdbc.server.Engine;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.reflect.UnsupportedLibraryException;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.simulator.random.Prng;
@@ -80,7 +81,7 @@ final class DatabaseRun {
           }
         }
       });
-    } catch (UncontrolledException problem) {
+    } catch (UncontrolledException | UnsupportedLibraryException problem) {
       throw threads.scope().watch().uncontrolled(String.valueOf(problem.getMessage()));
     }
   }

@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
@@ -110,13 +110,13 @@ final class Databases implements AutoCloseable {
     SetUpClock before = sandbox.clock();
     SetUpClock clock = new SetUpClock(scope.settings().start().instant());
     DataSource clocked =
-        Reflection.proxy(
+        DriverCalls.proxy(
             DataSource.class,
             (proxy, method, values) -> {
               if (method.getName().equals("equals")) {
-                return Reflection.isSame(proxy, values[0]);
+                return DriverCalls.isSame(proxy, values[0]);
               }
-              Object result = Reflection.invoke(route.source(), method, values);
+              Object result = DriverCalls.invoke(route.source(), method, values);
               return result instanceof Connection opened ? sandbox.clocked(target, opened) : result;
             });
     sandbox.show(clock);
@@ -203,7 +203,7 @@ final class Databases implements AutoCloseable {
     try {
       Source.Opened opened = source.open(opener);
       Database known = databases.get(route.login().database);
-      boolean administers = Reflection.isSame(route.control(), route.source());
+      boolean administers = DriverCalls.isSame(route.control(), route.source());
       if (known != null || !administers) {
         source.close(opened, true);
       }

@@ -1,11 +1,13 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.h2.H2Engine;
 import dev.synod.junit.jdbc.server.Hikari;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -13,7 +15,6 @@ import java.lang.reflect.Proxy;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
@@ -79,7 +80,10 @@ final class DirectUse {
   static Session.Action watchDatabase(DataSource original) throws SQLException {
     return Source.inspect(original, H2Engine::embeddedDatabase)
         .map(database ->
-            intercept(database, "eventListener", "setProgress", () -> Source.rejectDirectUse("H2")))
+            intercept(
+                PrivateMember.H2_LISTENER.of(database),
+                "setProgress",
+                () -> Source.rejectDirectUse("H2")))
         .orElse(() -> {});
   }
 
@@ -93,12 +97,13 @@ final class DirectUse {
     if (pool == null) {
       return () -> {};
     }
-    Object bag = Objects.requireNonNull(Reflection.read(pool, "connectionBag"));
-    String field =
-        Reflection.property(bag, "threadList") != null ? "threadList" : "threadLocalList";
-    ThreadLocal<?> recent = (ThreadLocal<?>) Objects.requireNonNull(Reflection.read(bag, field));
+    Object bag = PrivateMember.HIKARI_BAG.require(pool);
+    ObjectField field =
+        PrivateMember.HIKARI_RECENT_FORMERLY.isIn(bag)
+            ? PrivateMember.HIKARI_RECENT_FORMERLY.of(bag)
+            : PrivateMember.HIKARI_RECENT.of(bag);
+    ThreadLocal<?> recent = field.require(ThreadLocal.class);
     return replace(
-        bag,
         field,
         new ThreadLocal<Object>() {
           @Override
@@ -110,10 +115,9 @@ final class DirectUse {
   }
 
   /** Wraps the listener in a field, to learn when a simulated thread causes an event. */
-  private static Session.Action intercept(
-      Object owner, String field, String event, Runnable action) {
-    Object before = Reflection.read(owner, field);
-    Class<?> type = Reflection.field(owner, field).getType();
+  private static Session.Action intercept(ObjectField field, String event, Runnable action) {
+    Object before = field.get();
+    Class<?> type = field.field().getType();
     Object listener =
         Proxy.newProxyInstance(
             type.getClassLoader(),
@@ -123,17 +127,17 @@ final class DirectUse {
                 action.run();
               }
               method.setAccessible(true);
-              return before == null ? null : Reflection.invoke(before, method, values);
+              return before == null ? null : DriverCalls.invoke(before, method, values);
             });
-    return replace(owner, field, listener);
+    return replace(field, listener);
   }
 
-  private static Session.Action replace(Object owner, String field, Object value) {
-    Object before = Reflection.read(owner, field);
-    Reflection.write(owner, field, value);
+  private static Session.Action replace(ObjectField field, Object value) {
+    Object before = field.get();
+    field.set(value);
     return () -> {
-      if (Reflection.isSame(value, Reflection.read(owner, field))) {
-        Reflection.write(owner, field, before);
+      if (DriverCalls.isSame(value, field.get())) {
+        field.set(before);
       }
     };
   }

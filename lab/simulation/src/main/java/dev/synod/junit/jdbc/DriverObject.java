@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -57,7 +57,7 @@ final class DriverObject {
     String name = method.getName();
     if (method.getDeclaringClass().equals(Object.class)) {
       return switch (name) {
-        case "equals" -> Reflection.isSame(proxy, values[0]);
+        case "equals" -> DriverCalls.isSame(proxy, values[0]);
         case "hashCode" -> System.identityHashCode(proxy);
         default -> "simulated " + proxy.getClass().getInterfaces()[0].getSimpleName();
       };
@@ -85,7 +85,7 @@ final class DriverObject {
         throw new UncontrolledException(
             "ResultSet." + name + " is not simulated. Use a SQL statement.");
       }
-      Object result = Reflection.invoke(real, method, values);
+      Object result = DriverCalls.invoke(real, method, values);
       return wrap(
           lease, real instanceof ResultSet ? loaded(result, method) : result, statement, method);
     });
@@ -108,7 +108,7 @@ final class DriverObject {
     if (result == null || !WRAPPED.contains(origin.getReturnType())) {
       return result;
     }
-    return Reflection.proxy(
+    return DriverCalls.proxy(
         origin.getReturnType(),
         (proxy, method, values) ->
             call(lease, proxy, result, statement, method, values == null ? new Object[0] : values));
@@ -128,7 +128,7 @@ final class DriverObject {
         new Class<?>[] {type},
         (unwrapped, method, values) -> {
           if (method.getDeclaringClass().isInstance(proxy)) {
-            return Reflection.invoke(proxy, method, values);
+            return DriverCalls.invoke(proxy, method, values);
           }
           if (method.getName().equals("getNotifications")) {
             return Notifications.await(
@@ -139,7 +139,7 @@ final class DriverObject {
               throw new UncontrolledException(
                   escapes(type.getSimpleName() + "." + method.getName()));
             }
-            return Reflection.invoke(inner, method, values);
+            return DriverCalls.invoke(inner, method, values);
           });
         });
   }

@@ -2,7 +2,7 @@ package dev.synod.junit.jdbc;
 
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jdbc.Overlaps.Use;
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Engine;
 import dev.synod.junit.jdbc.server.IgnoredTimeouts;
 import dev.synod.junit.jdbc.server.Session;
@@ -75,7 +75,7 @@ final class Lease {
     this.number = run.nextConnectionNumber();
     this.autoCommit = session.defaultAutoCommit;
     this.isolation = session.defaultIsolation;
-    this.connection = Reflection.proxy(Connection.class, new ConnectionHandler(this));
+    this.connection = DriverCalls.proxy(Connection.class, new ConnectionHandler(this));
     session.real().setAutoCommit(autoCommit);
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.h2.H2Data;
 import dev.synod.junit.jdbc.h2.H2Engine;
 import dev.synod.junit.jdbc.mysql.MysqlData;
@@ -40,7 +40,7 @@ final class Loading {
         case MYSQL -> loadMysql(control, inserts);
         case H2 -> {
           Object session = H2Engine.local(control);
-          new H2Data(control, none, Reflection.get(session, "getDatabase"), session).load(inserts);
+          new H2Data(control, none, DriverCalls.get(session, "getDatabase"), session).load(inserts);
         }
       }
     }

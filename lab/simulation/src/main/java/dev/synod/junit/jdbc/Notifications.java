@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Array;
@@ -55,6 +55,6 @@ final class Notifications {
       session.withAutoCommit(() -> session.control().execute("select 1"));
     }
     Object[] atOnce = method.getParameterCount() == 0 ? new Object[0] : new Object[] {-1};
-    return Reflection.invoke(driver, method, atOnce);
+    return DriverCalls.invoke(driver, method, atOnce);
   }
 }

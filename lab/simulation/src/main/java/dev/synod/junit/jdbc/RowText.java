@@ -1,7 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.Dump.Kind;
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.outcome.Value;
@@ -134,9 +134,9 @@ final class RowText {
       return text;
     }
     // The usual text of an array does not quote its elements.
-    Class<?> type = Reflection.load(result, "org.h2.jdbc.JdbcResultSet");
-    Object value = Reflection.get(result.unwrap(type), "getInternal", index);
-    return Reflection.get(value, "getSQL", new StringBuilder(), 0).toString();
+    Class<?> type = DriverCalls.load(result, "org.h2.jdbc.JdbcResultSet");
+    Object value = DriverCalls.get(result.unwrap(type), "getInternal", index);
+    return DriverCalls.get(value, "getSQL", new StringBuilder(), 0).toString();
   }
 
   private static boolean isH2Composite(Layout.Column column) {

@@ -2,7 +2,7 @@ package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.jdbc.driver.ConnectionFilter;
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.sql.Tokens;
@@ -152,11 +152,11 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
   }
 
   private Connection guarded(Connection real, DataSource origin) {
-    return Reflection.proxy(
+    return DriverCalls.proxy(
         Connection.class,
         (proxy, method, values) -> {
           if (method.getName().equals("equals")) {
-            return Reflection.isSame(proxy, values[0]);
+            return DriverCalls.isSame(proxy, values[0]);
           }
           if (method.getName().matches("prepare.*|createStatement|commit")) {
             rejectInSimulation(
@@ -164,14 +164,14 @@ public final class SimulatedDataSource implements DataSource, AutoCloseable {
                     + " Get it from the DataSource within the run.");
             requireCurrent(origin);
           }
-          return Reflection.invoke(real, method, values);
+          return DriverCalls.invoke(real, method, values);
         });
   }
 
   /** Background threads are exempt, because a test may begin in the middle of their work. */
   private void requireCurrent(DataSource origin) throws SQLException {
     Sandbox current = sandbox.get();
-    if (current != null && current.isTestThread() && !Reflection.isSame(origin, destination())) {
+    if (current != null && current.isTestThread() && !DriverCalls.isSame(origin, destination())) {
       throw new SQLException(
           "This connection was opened before the test method began, so it does not lead to the"
               + " test's clone of the database. Get a new one from the DataSource.");

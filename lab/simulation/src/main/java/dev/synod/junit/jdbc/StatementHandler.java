@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Engine;
 import dev.synod.junit.jdbc.server.Worker;
 import dev.synod.junit.jdbc.statement.Parameters;
@@ -123,7 +123,7 @@ final class StatementHandler implements InvocationHandler {
             replaced = false;
           }
           entry.parameters().rewindStreams(real);
-          return Reflection.invoke(real, method, sent);
+          return DriverCalls.invoke(real, method, sent);
         };
     sleep(entry);
     List<Entry> entries = List.of(entry);
@@ -142,7 +142,7 @@ final class StatementHandler implements InvocationHandler {
     batch.clear();
     forgetResults();
     if (entries.isEmpty()) {
-      return lease.local(() -> Reflection.invoke(real, method, new Object[0]));
+      return lease.local(() -> DriverCalls.invoke(real, method, new Object[0]));
     }
     replaced = true;
     sleep(entries.getFirst());

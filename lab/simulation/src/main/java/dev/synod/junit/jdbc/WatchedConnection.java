@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Source;
@@ -56,14 +56,14 @@ final class WatchedConnection {
 
   /** Returns the connection as the application sees it. */
   Connection proxy() {
-    return Reflection.proxy(Connection.class, this::callConnection);
+    return DriverCalls.proxy(Connection.class, this::callConnection);
   }
 
   private @Nullable Object callConnection(Object proxy, Method method, @Nullable Object[] values)
       throws SQLException {
     String name = method.getName();
     if (name.equals("equals")) {
-      return Reflection.isSame(proxy, values[0]);
+      return DriverCalls.isSame(proxy, values[0]);
     }
     if (name.equals("unwrap") && !Connection.class.equals(values[0])) {
       // The driver's own interface can write unseen, as with PostgreSQL's COPY.
@@ -77,7 +77,7 @@ final class WatchedConnection {
           default -> false;
         };
     try {
-      Object result = Reflection.invoke(real, method, values);
+      Object result = DriverCalls.invoke(real, method, values);
       return result instanceof Statement statement && !name.equals("unwrap")
           ? watch(statement, method.getReturnType(), proxy, text(method, values))
           : result;
@@ -91,12 +91,12 @@ final class WatchedConnection {
   private Object watch(
       Statement statement, Class<?> type, Object connection, @Nullable String prepared) {
     List<String> batch = new ArrayList<>();
-    return Reflection.proxy(
+    return DriverCalls.proxy(
         type,
         (proxy, method, values) -> {
           String name = method.getName();
           if (name.equals("equals")) {
-            return Reflection.isSame(proxy, values[0]);
+            return DriverCalls.isSame(proxy, values[0]);
           } else if (name.equals("getConnection")) {
             return connection;
           } else if (name.equals("clearBatch")) {
@@ -108,9 +108,9 @@ final class WatchedConnection {
             String text = given == null ? prepared : given;
             List<String> texts = text == null ? List.copyOf(batch) : List.of(text);
             batch.removeIf(each -> text == null);
-            return execute(texts, () -> Reflection.invoke(statement, method, values));
+            return execute(texts, () -> DriverCalls.invoke(statement, method, values));
           }
-          return Reflection.invoke(statement, method, values);
+          return DriverCalls.invoke(statement, method, values);
         });
   }
 

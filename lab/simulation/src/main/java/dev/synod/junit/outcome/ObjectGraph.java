@@ -1,7 +1,8 @@
 package dev.synod.junit.outcome;
 
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
 import java.lang.reflect.Array;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
@@ -74,7 +75,7 @@ final class ObjectGraph {
     path.add(object);
     try {
       return composite(object);
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
+    } catch (RuntimeException | LinkageError unreadable) {
       return Value.UNREADABLE;
     } finally {
       path.remove(object);
@@ -148,12 +149,11 @@ final class ObjectGraph {
             : HexFormat.of().formatHex(bytes));
   }
 
-  private Value composite(Object object) throws ReflectiveOperationException {
-    Class<?> proxy = Members.supertype(object, "org.hibernate.proxy.HibernateProxy");
-    if (proxy != null) {
+  private Value composite(Object object) {
+    if (Members.is(object.getClass(), "org.hibernate.proxy.HibernateProxy")) {
       return proxied(object);
     }
-    if (Members.supertype(object, "org.hibernate.collection.spi.PersistentCollection") != null
+    if (Members.is(object.getClass(), "org.hibernate.collection.spi.PersistentCollection")
         && !Boolean.TRUE.equals(Members.call(object, "wasInitialized"))) {
       return Value.UNKNOWN;
     }
@@ -171,8 +171,8 @@ final class ObjectGraph {
     };
   }
 
-  private Value proxied(Object proxy) throws ReflectiveOperationException {
-    Object initializer = Members.call(proxy, "getHibernateLazyInitializer");
+  private Value proxied(Object proxy) {
+    Object initializer = Members.get(proxy, "getHibernateLazyInitializer");
     return Boolean.TRUE.equals(Members.call(initializer, "isUninitialized"))
         ? Value.UNKNOWN
         : value(Members.call(initializer, "getImplementation"));
@@ -206,7 +206,7 @@ final class ObjectGraph {
     return fields.size() == pairs.size() ? new Value.Fields(fields) : new Value.Items(pairs);
   }
 
-  private Value fields(Object object) throws ReflectiveOperationException {
+  private Value fields(Object object) {
     String name = object.getClass().getName();
     if (name.contains(".jackson.databind.node.")) {
       return Documents.json(object.toString());
@@ -220,13 +220,9 @@ final class ObjectGraph {
       return Value.UNREADABLE;
     }
     Map<String, Value> fields = new TreeMap<>();
-    for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
-      for (Field field : type.getDeclaredFields()) {
-        if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
-            && !field.getName().contains("$")
-            && field.trySetAccessible()) {
-          fields.putIfAbsent(field.getName(), value(field.get(object)));
-        }
+    for (ObjectField each : ObjectField.of(object)) {
+      if (!Modifier.isTransient(each.field().getModifiers()) && !each.name().contains("$")) {
+        fields.putIfAbsent(each.name(), value(each.get()));
       }
     }
     return new Value.Fields(fields);

@@ -1,5 +1,6 @@
 package dev.synod.junit.outcome;
 
+import dev.synod.junit.reflect.Members;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -44,39 +45,30 @@ final class Responses {
   private Responses() {}
 
   static Reply read(@Nullable Object result) {
-    try {
-      return switch (unwrap(result)) {
-        case null -> returned(null);
-        case Reply reply -> reply;
-        case HttpResponse<?> response -> {
-          Map<String, String> headers = new TreeMap<>();
-          HEADERS.forEach(n -> response.headers().firstValue(n).ifPresent(v -> headers.put(n, v)));
-          yield http(response.statusCode(), headers, response.body());
-        }
-        case Object other -> spring(other);
-      };
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot read the response of a request", e);
-    }
+    return switch (unwrap(result)) {
+      case null -> returned(null);
+      case Reply reply -> reply;
+      case HttpResponse<?> response -> {
+        Map<String, String> headers = new TreeMap<>();
+        HEADERS.forEach(n -> response.headers().firstValue(n).ifPresent(v -> headers.put(n, v)));
+        yield http(response.statusCode(), headers, response.body());
+      }
+      case Object other -> spring(other);
+    };
   }
 
   static int statusOf(@Nullable Object result) {
-    try {
-      return switch (unwrap(result)) {
-        case Reply reply -> reply.status();
-        case HttpResponse<?> response -> response.statusCode();
-        case Object mock when is(mock, MOCK_RESPONSE) -> number(Members.call(mock, "getStatus"));
-        case Object entity when is(entity, ENTITY) -> status(entity);
-        case null, default -> 0;
-      };
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot read the response of a request", e);
-    }
+    return switch (unwrap(result)) {
+      case Reply reply -> reply.status();
+      case HttpResponse<?> response -> response.statusCode();
+      case Object mock when is(mock, MOCK_RESPONSE) -> number(Members.call(mock, "getStatus"));
+      case Object entity when is(entity, ENTITY) -> status(entity);
+      case null, default -> 0;
+    };
   }
 
   /** Returns the response within a result of MockMvc, or a reply for its exception. */
-  private static @Nullable Object unwrap(@Nullable Object result)
-      throws ReflectiveOperationException {
+  private static @Nullable Object unwrap(@Nullable Object result) {
     if (result == null) {
       return null;
     }
@@ -91,7 +83,7 @@ final class Responses {
     return is(result, "test.web.servlet.MvcResult") ? Members.call(result, "getResponse") : result;
   }
 
-  private static Reply spring(Object result) throws ReflectiveOperationException {
+  private static Reply spring(Object result) {
     if (is(result, MOCK_RESPONSE)) {
       return http(
           number(Members.call(result, "getStatus")),
@@ -108,22 +100,22 @@ final class Responses {
   }
 
   private static boolean is(Object object, String springType) {
-    return Members.supertype(object, "org.springframework." + springType) != null;
+    return Members.is(object.getClass(), "org.springframework." + springType);
   }
 
   private static int number(@Nullable Object value) {
     return value instanceof Integer number ? number : 0;
   }
 
-  private static int status(Object owner) throws ReflectiveOperationException {
-    return number(Members.call(Members.call(owner, "getStatusCode"), "value"));
+  private static int status(Object owner) {
+    Object code = Members.call(owner, "getStatusCode");
+    return number(code == null ? null : Members.call(code, "value"));
   }
 
-  private static Map<String, String> headers(@Nullable Object owner, String getter)
-      throws ReflectiveOperationException {
+  private static Map<String, String> headers(@Nullable Object owner, String getter) {
     Map<String, String> headers = new TreeMap<>();
     for (String name : HEADERS) {
-      if (Members.call(owner, getter, name) instanceof String value) {
+      if (owner != null && Members.call(owner, getter, name) instanceof String value) {
         headers.put(name, value);
       }
     }
@@ -161,11 +153,7 @@ final class Responses {
     Throwable thrown = chain.getFirst();
     boolean failed = isDefect(thrown) || chain.stream().anyMatch(Responses::isInfrastructure);
     if (is(thrown, "web.ErrorResponse") || is(thrown, "web.client.RestClientResponseException")) {
-      try {
-        failed = status(thrown) >= 500;
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("cannot read the status of " + thrown.getClass(), e);
-      }
+      failed = status(thrown) >= 500;
     }
     return new Reply(
         failed ? Reply.Kind.FAILED : Reply.Kind.REFUSED,

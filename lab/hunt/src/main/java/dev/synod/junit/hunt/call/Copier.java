@@ -1,14 +1,16 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.junit.hunt.call.Call.Substitution;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.spring.Mocks;
-import dev.synod.junit.spring.Reflection;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -113,7 +115,7 @@ final class Copier {
     if (JdkValues.isJdk(type)) {
       return Proxy.isProxyClass(type) ? value : ofJdk(name, value, change);
     }
-    if (Reflection.is(type, "org.hibernate.engine.spi.SharedSessionContractImplementor")) {
+    if (Members.is(type, "org.hibernate.engine.spi.SharedSessionContractImplementor")) {
       return null;
     }
     if (Proxy.isProxyClass(type) || SHARED.matcher(type.getName()).matches() || isMock(value)) {
@@ -200,7 +202,7 @@ final class Copier {
     Object copy = allocate(value.getClass());
     copies.put(value, copy);
     // An entity that is reached again through a set needs the fields of its hash code by then.
-    List<Field> fields = Reflection.fields(value);
+    List<Field> fields = new ArrayList<>(ObjectField.declarations(value));
     fields.sort(Comparator.comparing(field -> !BeanUtils.isSimpleValueType(field.getType())));
     for (Field field : fields) {
       Object content = field.get(value);

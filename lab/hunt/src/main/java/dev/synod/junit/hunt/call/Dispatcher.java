@@ -3,8 +3,8 @@ package dev.synod.junit.hunt.call;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Call.Substitution;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import jakarta.servlet.Filter;
 import java.lang.reflect.Constructor;
 import java.util.IdentityHashMap;
@@ -85,13 +85,13 @@ public final class Dispatcher {
   }
 
   private static MockMvcBuilder withoutFilters(Object builder) {
-    Fields.set(builder, "filters", List.of());
-    Fields.set(builder, "configurers", List.of());
+    PrivateMember.MOCK_MVC_FILTERS.set(builder, List.of());
+    PrivateMember.MOCK_MVC_CONFIGURERS.set(builder, List.of());
     return (MockMvcBuilder) builder;
   }
 
   private static Object filters(MockMvc mvc) {
-    return Fields.require(mvc, "filters", Filter[].class);
+    return PrivateMember.MOCK_MVC_FILTERS.require(mvc, Filter[].class);
   }
 
   /** The test's defaults are already in the recorded request, and its expectations do not apply. */

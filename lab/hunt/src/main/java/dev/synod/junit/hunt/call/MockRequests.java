@@ -1,7 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.junit.hunt.call.Call.Field;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.ThreadContext;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.http.Cookie;
@@ -44,7 +44,7 @@ final class MockRequests {
   }
 
   private static void process(MockHttpServletRequest request, String name, Object... arguments) {
-    ((RequestPostProcessor) Reflection.get(Reflection.require(PROCESSORS), name, arguments))
+    ((RequestPostProcessor) Members.get(Members.require(PROCESSORS), name, arguments))
         .postProcessRequest(request);
   }
 

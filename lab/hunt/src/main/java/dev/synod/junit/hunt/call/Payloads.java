@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.call;
 
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,29 +59,29 @@ final class Payloads {
     if (argument == null) {
       bodies.add(null);
     } else if (is(argument, "org.apache.kafka.clients.consumer.ConsumerRecord")) {
-      topic = Reflection.call(argument, "topic");
-      key = Reflection.call(argument, "key");
-      bodies.add(Reflection.call(argument, "value"));
-      for (Object header : (Iterable<?>) Reflection.get(argument, "headers")) {
-        header(String.valueOf(Reflection.call(header, "key")), header);
+      topic = Members.call(argument, "topic");
+      key = Members.call(argument, "key");
+      bodies.add(Members.call(argument, "value"));
+      for (Object header : (Iterable<?>) Members.get(argument, "headers")) {
+        header(String.valueOf(Members.call(header, "key")), header);
       }
     } else if (is(argument, "org.springframework.messaging.Message")) {
-      bodies.add(Reflection.call(argument, "getPayload"));
-      headers(Reflection.call(argument, "getHeaders"));
+      bodies.add(Members.call(argument, "getPayload"));
+      headers(Members.call(argument, "getHeaders"));
     } else if (is(argument, "org.springframework.amqp.core.Message")) {
-      bodies.add(Reflection.call(argument, "getBody"));
-      Object properties = Reflection.get(argument, "getMessageProperties");
-      header("messageId", Reflection.call(properties, "getMessageId"));
-      headers(Reflection.call(properties, "getHeaders"));
+      bodies.add(Members.call(argument, "getBody"));
+      Object properties = Members.get(argument, "getMessageProperties");
+      header("messageId", Members.call(properties, "getMessageId"));
+      headers(Members.call(properties, "getHeaders"));
     } else if (is(argument, "jakarta.jms.TextMessage")) {
-      bodies.add(Reflection.call(argument, "getText"));
+      bodies.add(Members.call(argument, "getText"));
     } else {
       bodies.add(argument);
     }
   }
 
   private static boolean is(Object object, String type) {
-    return Reflection.is(object.getClass(), type);
+    return Members.is(object.getClass(), type);
   }
 
   private void headers(@Nullable Object all) {

@@ -1,8 +1,8 @@
 package dev.synod.junit.hunt.call;
 
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.Mocks;
-import dev.synod.junit.spring.Reflection;
-import dev.synod.junit.spring.remote.Fields;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletContext;
 import java.lang.reflect.Field;
@@ -56,7 +56,7 @@ final class Rewiring {
     if (object instanceof ApplicationObjectSupport) {
       // A view resolver refuses to join a second context.
       Object copy = copy(object);
-      Fields.set(copy, "applicationContext", null);
+      PrivateMember.CONTEXT_OF_BEAN.set(copy, null);
       return copy;
     }
     return isWiredByHand(object) ? copy(object) : object;
@@ -73,7 +73,7 @@ final class Rewiring {
   private Object copy(Object object) {
     Object copy = Copier.allocate(object.getClass());
     moved.put(object, copy);
-    for (Field field : Reflection.fields(object)) {
+    for (Field field : ObjectField.declarations(object)) {
       Object value = ReflectionUtils.getField(field, object);
       Object other = value == null ? null : move(value);
       ReflectionUtils.setField(field, copy, field.getType().isInstance(other) ? other : value);

@@ -1,7 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.ThreadContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
@@ -47,7 +47,7 @@ public record Visit(
     for (String name : Collections.list(request.getAttributeNames())) {
       Object value = request.getAttribute(name);
       if (name.startsWith(SECURITY_TEST) && name.contains("TestSecurityContextRepository")) {
-        user = Reflection.call(value, "getAuthentication");
+        user = Members.call(value, "getAuthentication");
       } else if (mock && isOfTest(name, value)) {
         attributes.put(name, value);
       }

@@ -3,7 +3,7 @@ package dev.synod.junit.hunt.record;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Operation.Input;
 import dev.synod.junit.hunt.result.Operation.Source;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
@@ -20,17 +20,16 @@ final class ExportedRepositories {
     String mappings = CORE + "mapping.RepositoryResourceMappings";
     Object resources =
         ClassUtils.isPresent(mappings, null)
-            ? context.getBeanProvider(Reflection.require(mappings)).getIfUnique()
+            ? context.getBeanProvider(Members.require(mappings)).getIfUnique()
             : null;
     List<Operation> all = new ArrayList<>();
     if (resources instanceof Iterable<?> repositories) {
       Object settings =
-          context.getBean(Reflection.require(CORE + "config.RepositoryRestConfiguration"));
+          context.getBean(Members.require(CORE + "config.RepositoryRestConfiguration"));
       for (Object resource : repositories) {
-        if ((Boolean) Reflection.get(resource, "isExported")) {
+        if ((Boolean) Members.get(resource, "isExported")) {
           String path =
-              Reflection.get(settings, "getBasePath").toString()
-                  + Reflection.get(resource, "getPath");
+              Members.get(settings, "getBasePath").toString() + Members.get(resource, "getPath");
           all.addAll(of(resource, "COLLECTION", path));
           all.addAll(of(resource, "ITEM", path + "/{id}"));
         }
@@ -40,10 +39,9 @@ final class ExportedRepositories {
   }
 
   private static List<Operation> of(Object resource, String kind, String route) {
-    Object type =
-        Reflection.get(Reflection.require(CORE + "mapping.ResourceType"), "valueOf", kind);
+    Object type = Members.get(Members.require(CORE + "mapping.ResourceType"), "valueOf", kind);
     Object verbs =
-        Reflection.get(Reflection.get(resource, "getSupportedHttpMethods"), "getMethodsFor", type);
+        Members.get(Members.get(resource, "getSupportedHttpMethods"), "getMethodsFor", type);
     List<Operation> operations = new ArrayList<>();
     for (Object verb : (Iterable<?>) verbs) {
       List<Input> inputs = new ArrayList<>();
@@ -51,7 +49,7 @@ final class ExportedRepositories {
         inputs.add(new Input(Source.PATH, "id", "1"));
       }
       if (!verb.toString().equals("DELETE")) {
-        String body = Examples.json((Class<?>) Reflection.get(resource, "getDomainType"));
+        String body = Examples.json((Class<?>) Members.get(resource, "getDomainType"));
         inputs.add(new Input(Source.BODY, "application/json", body));
       }
       if (Endpoints.WRITES.contains(verb.toString())) {

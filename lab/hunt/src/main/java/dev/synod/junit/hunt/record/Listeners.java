@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.record;
 
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -71,8 +71,8 @@ final class Listeners {
           default -> Stream.of(value);
         };
     return values.map(each ->
-        Reflection.is(each.getClass(), "org.springframework.amqp.core.Queue")
-            ? Reflection.get(each, "getName").toString()
+        Members.is(each.getClass(), "org.springframework.amqp.core.Queue")
+            ? Members.get(each, "getName").toString()
             : each.toString());
   }
 

@@ -10,8 +10,8 @@ import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Obstacle;
-import dev.synod.junit.spring.Reflection;
 import dev.synod.junit.spring.State;
 import dev.synod.junit.spring.TestTransaction;
 import java.lang.reflect.Proxy;
@@ -134,7 +134,7 @@ final class OpenCall {
       usedCache = true;
     } else if (inTransaction && !usedRepository && Proxy.isProxyClass(bean.getClass())) {
       usedRepository =
-          Reflection.is(bean.getClass(), "org.springframework.data.repository.Repository");
+          Members.is(bean.getClass(), "org.springframework.data.repository.Repository");
     }
   }
 

@@ -3,8 +3,8 @@ package dev.synod.junit.hunt.record;
 import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.call.Wiring;
 import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Mocks;
-import dev.synod.junit.spring.Reflection;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ final class Operations {
         && !ReflectionUtils.isObjectMethod(method)
         && !AnnotatedElementUtils.hasAnnotation(type, Repository.class)
         && !AnnotatedElementUtils.hasAnnotation(type, Configuration.class)
-        && !Reflection.is(type, "org.springframework.data.repository.Repository")
+        && !Members.is(type, "org.springframework.data.repository.Repository")
         && !type.getSimpleName().matches(".*(Repository|Dao|DAO)(Impl)?");
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.writer;
 
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -261,7 +261,7 @@ final class Fixture {
   }
 
   private static boolean isRegistry(Class<?> type) {
-    return Reflection.is(type, "org.springframework.test.context.DynamicPropertyRegistry");
+    return Members.is(type, "org.springframework.test.context.DynamicPropertyRegistry");
   }
 
   /** Writes a static method with the annotations of some others, which calls them. */

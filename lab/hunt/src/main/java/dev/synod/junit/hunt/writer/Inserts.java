@@ -3,7 +3,7 @@ package dev.synod.junit.hunt.writer;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Secrets;
 import dev.synod.junit.jdbc.Dump;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -123,10 +123,10 @@ record Inserts(Types types, Credentials credentials, Fixture fixture, Applicatio
   private void encodePasswords(Dump dump, Block body) {
     if (credentials.constants().isEmpty()
         || !ClassUtils.isPresent(ENCODER, null)
-        || context.getBeanNamesForType(Reflection.require(ENCODER)).length != 1) {
+        || context.getBeanNamesForType(Members.require(ENCODER)).length != 1) {
       return;
     }
-    Object encoder = context.getBean(Reflection.require(ENCODER));
+    Object encoder = context.getBean(Members.require(ENCODER));
     Map<String, String> variables = new HashMap<>();
     for (String hash : hashes(dump).stream().distinct().limit(MOST_HASHES).toList()) {
       credentials
@@ -142,14 +142,14 @@ record Inserts(Types types, Credentials credentials, Fixture fixture, Applicatio
 
   private String declareHash(String constant, Block body) {
     String name = types.file().name("hash");
-    String encoder = fixture.bean(Reflection.require(ENCODER));
+    String encoder = fixture.bean(Members.require(ENCODER));
     body.line("String %s = %s.encode(%s);".formatted(name, encoder, constant));
     return name;
   }
 
   private static boolean matches(Object encoder, String secret, String hash) {
     try {
-      return Boolean.TRUE.equals(Reflection.call(encoder, "matches", secret, hash));
+      return Boolean.TRUE.equals(Members.call(encoder, "matches", secret, hash));
     } catch (IllegalArgumentException noHash) {
       return false;
     }

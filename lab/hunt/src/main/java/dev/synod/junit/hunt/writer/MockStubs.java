@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.writer;
 
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.PrivateMember;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,7 +63,7 @@ record MockStubs(Types types, Values values, Fixture fixture, Object mock) {
   }
 
   private Code answer(Stubbing stubbing) {
-    Collection<?> answers = Fields.require(stubbing, "answers", Collection.class);
+    Collection<?> answers = PrivateMember.MOCKITO_ANSWERS.require(stubbing, Collection.class);
     Object answer = answers.size() == 1 ? answers.iterator().next() : answers;
     String name = stubbing.getInvocation().getMethod().getName();
     return switch (answer
@@ -72,7 +72,7 @@ record MockStubs(Types types, Values values, Fixture fixture, Object mock) {
         .replace("org.mockito.internal.stubbing.answers.", "")) {
       case "DoesNothing" -> mockito("doNothing");
       case "Returns" -> {
-        Object value = Fields.get(answer, "value");
+        Object value = PrivateMember.MOCKITO_RETURNED.get(answer);
         Code code = values.of(name, value);
         yield mockito("doReturn", value == null ? code.as("Object") : code);
       }
@@ -87,7 +87,7 @@ record MockStubs(Types types, Values values, Fixture fixture, Object mock) {
   private Code matcher(ArgumentMatcher<?> matcher, Method method, int position) {
     Class<?> type = method.getParameterTypes()[position];
     String kind = matcher.getClass().getName().replace("org.mockito.internal.matchers.", "");
-    Object wanted = kind.equals("Equals") ? Fields.get(matcher, "wanted") : null;
+    Object wanted = kind.equals("Equals") ? PrivateMember.MOCKITO_WANTED_VALUE.get(matcher) : null;
     if (!kind.matches("Equals|Any|InstanceOf.*|NotNull|Null")) {
       throw new Unwritable("the stub has a matcher of its own");
     }
@@ -99,7 +99,10 @@ record MockStubs(Types types, Values values, Fixture fixture, Object mock) {
     if (wanted != null) {
       code = matcher("eq", values.of(method.getParameters()[position].getName(), wanted));
     } else if (kind.startsWith("InstanceOf")) {
-      code = matcher("any", types.literal(Fields.require(matcher, "clazz", Class.class)));
+      code =
+          matcher(
+              "any",
+              types.literal(PrivateMember.MOCKITO_WANTED_TYPE.require(matcher, Class.class)));
     } else {
       code = matcher(kind.equals("Any") ? "any" : kind.equals("NotNull") ? "notNull" : "isNull");
     }

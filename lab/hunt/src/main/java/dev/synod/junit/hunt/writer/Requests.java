@@ -4,7 +4,7 @@ import dev.synod.junit.hunt.call.Call.Field;
 import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.HttpContent;
 import dev.synod.junit.hunt.call.Visit;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.util.ArrayList;
@@ -193,7 +193,7 @@ record Requests(Types types, Values values, Users users, Credentials credentials
     Object user = visit.user() == null ? visit.caller().user() : visit.user();
     for (Map.Entry<String, Object> each : visit.session().entrySet()) {
       if (each.getKey().equals(SECURITY_CONTEXT)) {
-        user = user == null ? Reflection.call(each.getValue(), "getAuthentication") : user;
+        user = user == null ? Members.call(each.getValue(), "getAuthentication") : user;
       } else if (!each.getKey().matches(CSRF + "|SPRING_SECURITY.*")) {
         links.add(attribute(".sessionAttr", each));
       }
@@ -204,13 +204,13 @@ record Requests(Types types, Values values, Users users, Credentials credentials
     Object principal = visit.principal();
     if (principal != null) {
       boolean secured =
-          Reflection.is(principal.getClass(), "org.springframework.security.core.Authentication");
+          Members.is(principal.getClass(), "org.springframework.security.core.Authentication");
       links.add(
           Code.call(
               ".principal",
               secured
                   ? users.authentication(principal)
-                  : values.of("", Reflection.call(principal, "getName")).after("() ->")));
+                  : values.of("", Members.call(principal, "getName")).after("() ->")));
     }
     if (visit.server().secure()) {
       links.add(Code.call(".secure", Code.of("true")));
@@ -232,7 +232,7 @@ record Requests(Types types, Values values, Users users, Credentials credentials
    */
   void writeSend(String name, List<EndpointCall> calls, boolean refused) {
     JavaFile file = types.file();
-    if (users.context().getBeanNamesForType(Reflection.require(MOCK_MVC)).length == 0) {
+    if (users.context().getBeanNamesForType(Members.require(MOCK_MVC)).length == 0) {
       writeMockMvc(calls.stream().anyMatch(call -> call.dispatcher().hasFilters()));
     }
     Block method = file.newMethod();

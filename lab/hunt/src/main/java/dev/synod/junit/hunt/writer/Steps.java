@@ -12,7 +12,7 @@ import dev.synod.junit.hunt.call.ServiceCall;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.plan.Step;
 import dev.synod.junit.hunt.result.Trial;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -179,8 +179,7 @@ final class Steps {
           case EndpointCall endpoint -> {
             endpoints.add(endpoint);
             Code request = built.computeIfAbsent(call, unused -> requests.write(endpoint));
-            yield Code.call(
-                send, bean(Reflection.require(Requests.MOCK_MVC), null, number), request);
+            yield Code.call(send, bean(Members.require(Requests.MOCK_MVC), null, number), request);
           }
           case ServiceCall service -> invocation(call, service.invocation(), number);
           case ListenerCall listener -> invocation(call, listener.invocation(), number);

@@ -1,7 +1,7 @@
 package dev.synod.junit.hunt.writer;
 
 import dev.synod.junit.outcome.Value;
-import dev.synod.junit.spring.Reflection;
+import dev.synod.junit.reflect.Members;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,12 +44,12 @@ record Users(Types types, Values values, Fixture fixture, ApplicationContext con
 
   /** Returns the post-processor that attaches a user to a request. */
   Code attachment(Object user) {
-    Object principal = Reflection.call(user, "getPrincipal");
+    Object principal = Members.call(user, "getPrincipal");
     if (principal == null || !principal.getClass().getName().equals(USER)) {
       return processor("authentication", authentication(user));
     }
     List<String> names = authoritiesOf(user);
-    Code named = processor("user", values.of("username", Reflection.get(user, "getName")));
+    Code named = processor("user", values.of("username", Members.get(user, "getName")));
     if (names.equals(List.of("ROLE_USER"))) {
       return named;
     }
@@ -61,17 +61,17 @@ record Users(Types types, Values values, Fixture fixture, ApplicationContext con
   }
 
   Code authentication(Object user) {
-    Object principal = Reflection.call(user, "getPrincipal");
+    Object principal = Members.call(user, "getPrincipal");
     if (user.getClass().getName().equals(RESOURCE_SERVER + "JwtAuthenticationToken")) {
       Code token =
           Code.call(types.file().type(JWT) + ".withTokenValue", Code.text("token"))
               .then(".header", Code.text("alg"), Code.text("none"));
-      Map<?, ?> claims = (Map<?, ?>) Reflection.get(Reflection.get(user, "getToken"), "getClaims");
+      Map<?, ?> claims = (Map<?, ?>) Members.get(Members.get(user, "getToken"), "getClaims");
       return Code.call(
           "new " + types.name(user.getClass()),
           withClaims(token, claims).then(".build"),
           authorities(user),
-          values.of("username", Reflection.call(user, "getName")));
+          values.of("username", Members.call(user, "getName")));
     }
     if (!user.getClass().getName().matches(".*\\.(UsernamePassword|Testing)AuthenticationToken")) {
       return values.of("user", user);
@@ -85,10 +85,10 @@ record Users(Types types, Values values, Fixture fixture, ApplicationContext con
   }
 
   private Code principal(@Nullable Object principal, Object user) {
-    if (principal == null || !Reflection.is(principal.getClass(), USER + "Details")) {
+    if (principal == null || !Members.is(principal.getClass(), USER + "Details")) {
       return values.of("principal", principal);
     }
-    String name = String.valueOf(Reflection.call(principal, "getUsername"));
+    String name = String.valueOf(Members.call(principal, "getUsername"));
     if (principal.getClass().getName().equals(USER)) {
       return Code.call(
           "new " + types.file().type(USER),
@@ -106,17 +106,17 @@ record Users(Types types, Values values, Fixture fixture, ApplicationContext con
 
   /** Returns the field with the only bean of a type, if there is one. */
   private Optional<String> bean(String type) {
-    return hasBean(type) ? Optional.of(fixture.bean(Reflection.require(type))) : Optional.empty();
+    return hasBean(type) ? Optional.of(fixture.bean(Members.require(type))) : Optional.empty();
   }
 
   private boolean hasBean(String type) {
     return ClassUtils.isPresent(type, null)
-        && context.getBeanNamesForType(Reflection.require(type)).length == 1;
+        && context.getBeanNamesForType(Members.require(type)).length == 1;
   }
 
   private static List<String> authoritiesOf(Object user) {
-    return ((Collection<?>) Reflection.get(user, "getAuthorities"))
-        .stream().map(each -> String.valueOf(Reflection.call(each, "getAuthority"))).toList();
+    return ((Collection<?>) Members.get(user, "getAuthorities"))
+        .stream().map(each -> String.valueOf(Members.call(each, "getAuthority"))).toList();
   }
 
   private Code authorities(Object user) {

@@ -1,7 +1,7 @@
 package dev.synod.junit.hunt.writer;
 
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Mocks;
-import dev.synod.junit.spring.Reflection;
 import java.lang.reflect.Array;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Proxy;
@@ -121,7 +121,7 @@ final class Values {
       case TemporalAccessor time when parses(type) -> from(type, "parse", text("", time));
       case TemporalAmount span when parses(type) -> from(type, "parse", text("", span));
       case Date date when type.getName().startsWith("java.") ->
-          Code.of("new %s(%sL)".formatted(types.name(type), Reflection.get(date, "getTime")));
+          Code.of("new %s(%sL)".formatted(types.name(type), Members.get(date, "getTime")));
       case Number number when !text(name, number).equals(Code.text("" + number)) ->
           from(type, "valueOf", text(name, number));
       default -> types.constant(value);
@@ -225,20 +225,20 @@ final class Values {
   private Optional<Code> ofFramework(String name, Object value) {
     Class<?> type = value.getClass();
     if (type.getName().equals("org.apache.kafka.clients.consumer.ConsumerRecord")) {
-      if (((Iterable<?>) Reflection.get(value, "headers")).iterator().hasNext()) {
+      if (((Iterable<?>) Members.get(value, "headers")).iterator().hasNext()) {
         throw new Unwritable("the message has headers");
       }
       List<Code> parts = new ArrayList<>();
       for (String part : List.of("topic", "partition", "offset", "key", "value")) {
-        parts.add(of(part, Reflection.call(value, part)));
+        parts.add(of(part, Members.call(value, part)));
       }
       return Optional.of(Code.call("new " + types.name(type) + "<>", parts));
     }
     if (type.getName().equals("org.springframework.http.ResponseEntity")) {
-      Object status = Reflection.get(Reflection.get(value, "getStatusCode"), "value");
+      Object status = Members.get(Members.get(value, "getStatusCode"), "value");
       return Optional.of(
           from(type, "status", of("", status))
-              .then(".body", of(name, Reflection.call(value, "getBody"))));
+              .then(".body", of(name, Members.call(value, "getBody"))));
     }
     if (Proxy.isProxyClass(type) && type.getInterfaces().length == 1 && !Mocks.isMock(value)) {
       Class<?> supplied = type.getInterfaces()[0];

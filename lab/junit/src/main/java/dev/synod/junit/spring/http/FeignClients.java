@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ClientSearch;
-import dev.synod.junit.spring.remote.Fields;
 import feign.Client;
 import feign.Request;
 import feign.Response;
@@ -29,11 +29,11 @@ final class FeignClients implements ClientSearch.Library {
     if (found.getClass().getName().equals("feign.SynchronousMethodHandler")) {
       replacer.replace(
           found,
-          "client",
+          PrivateMember.FEIGN_CLIENT,
           client ->
               client instanceof Sender
                   ? client
-                  : new Sender(exchange, Fields.require(found, "client", Client.class)));
+                  : new Sender(exchange, PrivateMember.FEIGN_CLIENT.require(found, Client.class)));
     }
   }
 

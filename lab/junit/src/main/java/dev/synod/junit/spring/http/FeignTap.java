@@ -1,6 +1,6 @@
 package dev.synod.junit.spring.http;
 
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.PrivateMember;
 import feign.Client;
 import feign.Request;
 import feign.Response;
@@ -18,9 +18,9 @@ final class FeignTap implements Consumer<Object> {
   @Override
   public void accept(Object handler) {
     if (handler.getClass().getName().equals("feign.SynchronousMethodHandler")
-        && Fields.get(handler, "client") instanceof Client original
+        && PrivateMember.FEIGN_CLIENT.get(handler) instanceof Client original
         && !(original instanceof Sender)) {
-      Fields.set(handler, "client", new Sender(original));
+      PrivateMember.FEIGN_CLIENT.set(handler, new Sender(original));
     }
   }
 

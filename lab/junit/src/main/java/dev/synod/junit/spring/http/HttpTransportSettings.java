@@ -1,6 +1,7 @@
 package dev.synod.junit.spring.http;
 
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.PrivateMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.CookieHandler;
@@ -46,11 +47,11 @@ record HttpTransportSettings(
     if (is(transport, "JdkClientHttpRequestFactory") || is(transport, "JdkClientHttpConnector")) {
       // The connector has had a timeout only since Spring 6.2.
       Duration timeout =
-          Fields.has(transport, "readTimeout")
-              ? Fields.get(transport, "readTimeout", Duration.class)
+          PrivateMember.TRANSPORT_TIMEOUT.isIn(transport)
+              ? PrivateMember.TRANSPORT_TIMEOUT.of(transport).get(Duration.class)
               : null;
       return of(
-          Fields.require(transport, "httpClient", HttpClient.class),
+          PrivateMember.TRANSPORT_CLIENT.require(transport, HttpClient.class),
           Objects.requireNonNullElse(timeout, Duration.ZERO));
     }
     if (is(transport, "SimpleClientHttpRequestFactory")) {
@@ -61,11 +62,11 @@ record HttpTransportSettings(
     }
     if (transport.getClass().getName().startsWith("org.springframework.http.client.")
         && transport.getClass().getSimpleName().startsWith("Reactor")
-        && Fields.get(transport, "httpClient") != null) {
-      Object netty = Fields.require(transport, "httpClient", Object.class);
-      Object settings = Fields.call(netty, "configuration", Object.class);
+        && PrivateMember.TRANSPORT_CLIENT.get(transport) != null) {
+      Object netty = PrivateMember.TRANSPORT_CLIENT.require(transport);
+      Object settings = Members.get(netty, "configuration");
       return new HttpTransportSettings(
-          null, Fields.get(settings, "followRedirectPredicate") != null, null, null);
+          null, PrivateMember.NETTY_REDIRECTS.get(settings) != null, null, null);
     }
     return new HttpTransportSettings(transport.getClass().getName(), false, null, null);
   }
@@ -83,7 +84,7 @@ record HttpTransportSettings(
   private static HttpTransportSettings ofUrlConnection(Object factory, Exchange.Request request) {
     try {
       var probe = (HttpURLConnection) request.uri().toURL().openConnection(Proxy.NO_PROXY);
-      Fields.invoke(factory, "prepareConnection", probe, request.writes() ? "POST" : "GET");
+      PrivateMember.TRANSPORT_PREPARE.call(factory, probe, request.writes() ? "POST" : "GET");
       return new HttpTransportSettings(
           null,
           probe.getInstanceFollowRedirects(),
@@ -95,41 +96,41 @@ record HttpTransportSettings(
   }
 
   private static HttpTransportSettings ofApache(Object factory, Exchange.Request request) {
-    Object client = Fields.require(factory, "httpClient", Object.class);
+    Object client = PrivateMember.TRANSPORT_CLIENT.require(factory);
     if (!is(client, "InternalHttpClient")) {
       return new HttpTransportSettings(client.getClass().getName(), false, null, null);
     }
     HttpMethod method = HttpMethod.valueOf(request.method());
     URI uri = request.uri();
-    Object context = Fields.invoke(factory, "createHttpContext", method, uri);
+    Object context = PrivateMember.TRANSPORT_CONTEXT.call(factory, method, uri);
     boolean typed = context != null && is(context, "HttpClientContext");
-    Object own = context != null && typed ? Fields.invoke(context, "getRequestConfig") : null;
-    Object config = own == null ? Fields.require(client, "defaultConfig", Object.class) : own;
+    Object own = context != null && typed ? Members.call(context, "getRequestConfig") : null;
+    Object config = own == null ? PrivateMember.APACHE_CONFIG.require(client) : own;
     List<Object> chain = chainOf(client);
     boolean follows =
-        Fields.call(config, "isRedirectsEnabled", Boolean.class)
+        (Boolean) Members.get(config, "isRedirectsEnabled")
             && chain.stream().anyMatch(part -> is(part, "RedirectExec"));
     boolean keeps =
-        !"ignore".equals(Fields.invoke(config, "getCookieSpec"))
+        !"ignore".equals(Members.call(config, "getCookieSpec"))
             && chain.stream().anyMatch(part -> is(part, "RequestAddCookies"));
     return new HttpTransportSettings(
-        null, follows, keeps ? Fields.get(client, "cookieStore") : null, null);
+        null, follows, keeps ? PrivateMember.APACHE_COOKIES.get(client) : null, null);
   }
 
   /** Returns the handlers and the request interceptors of an Apache client. */
   private static List<Object> chainOf(Object client) {
     List<Object> parts = new ArrayList<>();
-    for (Object link = Fields.get(client, "execChain");
+    for (Object link = PrivateMember.APACHE_CHAIN.get(client);
         link != null;
-        link = Fields.get(link, "next")) {
-      Object handler = Fields.require(link, "handler", Object.class);
+        link = PrivateMember.APACHE_NEXT_LINK.get(link)) {
+      Object handler = PrivateMember.APACHE_HANDLER.require(link);
       parts.add(handler);
       // The interceptors have moved from the one to the other in version 5.2.
       if ((is(handler, "MainClientExec") || is(handler, "ProtocolExec"))
-          && Fields.has(handler, "httpProcessor")) {
-        Object processor = Fields.require(handler, "httpProcessor", Object.class);
+          && PrivateMember.APACHE_PROCESSOR.isIn(handler)) {
+        Object processor = PrivateMember.APACHE_PROCESSOR.require(handler);
         parts.addAll(
-            Arrays.asList(Fields.require(processor, "requestInterceptors", Object[].class)));
+            Arrays.asList(PrivateMember.APACHE_INTERCEPTORS.require(processor, Object[].class)));
       }
     }
     return parts;

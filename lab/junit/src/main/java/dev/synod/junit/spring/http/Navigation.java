@@ -1,8 +1,8 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.IOException;
 import java.net.CookieHandler;
 import java.net.CookieManager;
@@ -46,12 +46,12 @@ final class Navigation {
       return own;
     }
     CookieManager copy = new CookieManager(null, CookiePolicy.ACCEPT_ALL);
-    for (Object apache : Fields.call(cookies, "getCookies", List.class)) {
-      String name = Fields.call(apache, "getName", String.class);
-      HttpCookie cookie = new HttpCookie(name, (String) Fields.invoke(apache, "getValue"));
+    for (Object apache : (List<?>) Members.get(cookies, "getCookies")) {
+      String name = (String) Members.get(apache, "getName");
+      HttpCookie cookie = new HttpCookie(name, (String) Members.call(apache, "getValue"));
       cookie.setVersion(0);
-      cookie.setPath((String) Fields.invoke(apache, "getPath"));
-      String host = Fields.call(apache, "getDomain", String.class);
+      cookie.setPath((String) Members.call(apache, "getPath"));
+      String host = (String) Members.get(apache, "getDomain");
       cookie.setDomain(host.contains(".") ? host : host + ".local");
       copy.getCookieStore().add(URI.create("http://" + host), cookie);
     }

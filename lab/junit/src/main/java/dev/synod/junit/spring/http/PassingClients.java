@@ -1,9 +1,9 @@
 package dev.synod.junit.spring.http;
 
 import dev.synod.agent.hooks.ClientHooks;
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.ClientSearch;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -79,9 +79,10 @@ final class PassingClients implements ClientSearch.Replacer {
 
   @Override
   public void replace(Object client, String field, UnaryOperator<@Nullable Object> replacement) {
-    Object original = Fields.get(client, field);
-    Fields.set(client, field, replacement.apply(original));
-    threads.resources().onEnd(() -> Fields.set(client, field, original));
+    ObjectField transport = ObjectField.named(client, field);
+    Object original = transport.get();
+    transport.set(replacement.apply(original));
+    threads.resources().onEnd(() -> transport.set(original));
   }
 
   private static PassingClients of(RunThreads threads) {

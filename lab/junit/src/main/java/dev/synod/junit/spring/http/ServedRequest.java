@@ -1,13 +1,13 @@
 package dev.synod.junit.spring.http;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.reflect.UnsupportedLibraryException;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.sharing.RequestThreads;
 import dev.synod.junit.spring.hook.Callers;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +87,7 @@ final class ServedRequest implements TomcatConnection.Pool {
     try {
       complete = connection.process();
     } catch (LinkageError changed) {
-      throw Fields.unsupported(Tomcat.class, changed.toString());
+      throw UnsupportedLibraryException.report(Tomcat.class, changed.toString());
     }
     // Tomcat catches the error that unwinds a crashed thread; this throws it again.
     threads.atomically(threads::enter);

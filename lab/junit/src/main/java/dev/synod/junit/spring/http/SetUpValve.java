@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.TestScope;
-import dev.synod.junit.spring.remote.Fields;
 import dev.synod.junit.time.SetUpClock;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -36,8 +36,8 @@ final class SetUpValve extends ValveBase {
 
   /** The thread that ends asynchronous requests compares their start with the real clock. */
   private static void startTimeoutNow(Request request) {
-    Object processor = Fields.require(request.getCoyoteRequest(), "hook", Object.class);
-    Object state = Fields.require(processor, "asyncStateMachine", Object.class);
-    Fields.set(state, "lastAsyncStart", System.currentTimeMillis());
+    Object processor = PrivateMember.TOMCAT_PROCESSOR.require(request.getCoyoteRequest());
+    Object state = PrivateMember.TOMCAT_ASYNC_STATE.require(processor);
+    PrivateMember.TOMCAT_ASYNC_START.set(state, System.currentTimeMillis());
   }
 }

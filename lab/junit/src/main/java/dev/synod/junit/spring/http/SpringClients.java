@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ClientSearch;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class SpringClients implements ClientSearch.Library {
   }
 
   private static Object defaultFactory() {
-    return Fields.require(RestClient.create(), "clientRequestFactory", Object.class);
+    return PrivateMember.REST_CLIENT_FACTORY.require(RestClient.create());
   }
 
   @Override
@@ -63,12 +63,15 @@ final class SpringClients implements ClientSearch.Library {
     String type = found.getClass().getName();
     boolean template = found instanceof InterceptingHttpAccessor;
     if (template || type.equals(REST_CLIENT)) {
-      replacer.replace(found, template ? "requestFactory" : "clientRequestFactory", this::factory);
-      replacer.replace(found, "interceptors", SpringClients::withoutLoadBalancer);
-      replacer.replace(found, "interceptingRequestFactory", cached -> null);
+      replacer.replace(
+          found,
+          template ? PrivateMember.REST_FACTORY : PrivateMember.REST_CLIENT_FACTORY,
+          this::factory);
+      replacer.replace(found, PrivateMember.REST_INTERCEPTORS, SpringClients::withoutLoadBalancer);
+      replacer.replace(found, PrivateMember.REST_INTERCEPTING_FACTORY, cached -> null);
     } else if (type.equals(REST_CLIENT + "Builder")) {
-      replacer.replace(found, "requestFactory", this::factory);
-      replacer.replace(found, "interceptors", SpringClients::withoutLoadBalancer);
+      replacer.replace(found, PrivateMember.REST_FACTORY, this::factory);
+      replacer.replace(found, PrivateMember.REST_INTERCEPTORS, SpringClients::withoutLoadBalancer);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.synod.junit.spring.http;
 
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.PrivateMember;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,18 +26,18 @@ final class SpringTap implements Consumer<Object> {
   @SuppressWarnings("removal") // Applications still use RestTemplate.
   public void accept(Object client) {
     boolean template = client instanceof InterceptingHttpAccessor;
-    String field = template ? "requestFactory" : "clientRequestFactory";
+    PrivateMember field = template ? PrivateMember.REST_FACTORY : PrivateMember.REST_CLIENT_FACTORY;
     if ((template || client.getClass().getName().equals(SpringClients.REST_CLIENT))
-        && Fields.get(client, field) instanceof ClientHttpRequestFactory original
+        && field.get(client) instanceof ClientHttpRequestFactory original
         && !(original instanceof Factory)
         && !SpringClients.isMockMvc(original)) {
       set(client, field, new Factory(original, template ? client : null));
     }
   }
 
-  private static void set(Object client, String field, Object factory) {
-    Fields.set(client, field, factory);
-    Fields.set(client, "interceptingRequestFactory", null);
+  private static void set(Object client, PrivateMember field, Object factory) {
+    field.set(client, factory);
+    PrivateMember.REST_INTERCEPTING_FACTORY.set(client, null);
   }
 
   /**
@@ -50,8 +50,8 @@ final class SpringTap implements Consumer<Object> {
 
     @Override
     public ClientHttpRequest createRequest(URI uri, HttpMethod method) throws IOException {
-      if (template != null && equals(Fields.get(template, "requestFactory"))) {
-        set(template, "requestFactory", original);
+      if (template != null && equals(PrivateMember.REST_FACTORY.get(template))) {
+        set(template, PrivateMember.REST_FACTORY, original);
       }
       TappedCall call = new TappedCall(method.name(), uri);
       ClientHttpRequest request = original.createRequest(uri, method);

@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +53,7 @@ final class TomcatConnection extends SocketWrapperBase<Object> {
 
   @SuppressWarnings("unchecked") // The endpoint never sees the socket.
   TomcatConnection(AbstractHttp11Protocol<?> protocol, byte[] request, Pool pool) {
-    super(new Object(), Fields.require(protocol, "endpoint", AbstractEndpoint.class));
+    super(new Object(), PrivateMember.TOMCAT_ENDPOINT.require(protocol, AbstractEndpoint.class));
     this.processor = new Http11Processor(protocol, protocol.getAdapter());
     this.pool = pool;
     this.input = ByteBuffer.wrap(request);

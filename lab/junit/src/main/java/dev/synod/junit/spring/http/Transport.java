@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -51,7 +51,7 @@ final class Transport {
       return unwrap(tapped.original());
     }
     return transport instanceof AbstractClientHttpRequestFactoryWrapper
-        ? unwrap(Fields.require(transport, "requestFactory", Object.class))
+        ? unwrap(PrivateMember.REST_FACTORY.require(transport))
         : transport;
   }
 

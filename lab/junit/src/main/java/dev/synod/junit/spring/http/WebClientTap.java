@@ -2,7 +2,7 @@ package dev.synod.junit.spring.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.synod.junit.spring.remote.Fields;
+import dev.synod.junit.reflect.PrivateMember;
 import java.net.URI;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,10 +23,10 @@ final class WebClientTap implements Consumer<Object> {
   @Override
   public void accept(Object client) {
     if (client.getClass().getName().equals(WebClients.EXCHANGE_FUNCTION)
-        && Fields.get(client, "connector") instanceof ClientHttpConnector original
+        && PrivateMember.WEB_CLIENT_CONNECTOR.get(client) instanceof ClientHttpConnector original
         && !(original instanceof Connector)
         && !original.getClass().getName().startsWith("org.springframework.test.")) {
-      Fields.set(client, "connector", new Connector(original));
+      PrivateMember.WEB_CLIENT_CONNECTOR.set(client, new Connector(original));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ClientSearch;
-import dev.synod.junit.spring.remote.Fields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.HttpCookie;
@@ -53,10 +53,10 @@ final class WebClients implements ClientSearch.Library {
     if (type.equals(EXCHANGE_FUNCTION)
         || type.equals(PACKAGE + "DefaultWebClientBuilder")
         || (type.equals(TEST_PACKAGE + "DefaultWebTestClientBuilder")
-            && Fields.get(found, "httpHandlerBuilder") == null)) {
-      replacer.replace(found, "connector", this::connector);
+            && PrivateMember.WEB_TEST_HANDLER.get(found) == null)) {
+      replacer.replace(found, PrivateMember.WEB_CLIENT_CONNECTOR, this::connector);
     } else if (type.equals(TEST_PACKAGE + "WiretapConnector")) {
-      replacer.replace(found, "delegate", this::connector);
+      replacer.replace(found, PrivateMember.WEB_TEST_CONNECTOR, this::connector);
     }
   }
 
@@ -72,8 +72,8 @@ final class WebClients implements ClientSearch.Library {
   }
 
   private static Object defaultConnector() {
-    Object function = Fields.require(WebClient.create(), "exchangeFunction", Object.class);
-    return Fields.require(function, "connector", ClientHttpConnector.class);
+    Object function = PrivateMember.WEB_CLIENT_EXCHANGE.require(WebClient.create());
+    return PrivateMember.WEB_CLIENT_CONNECTOR.require(function, ClientHttpConnector.class);
   }
 
   private record Connector(Exchange exchange, Transport transport) implements ClientHttpConnector {

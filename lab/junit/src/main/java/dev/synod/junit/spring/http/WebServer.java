@@ -1,9 +1,9 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import dev.synod.junit.time.SetUpClock;
 import java.net.URI;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ final class WebServer {
       return Optional.empty();
     }
     boolean hasServlets =
-        Fields.invoke(event, "getApplicationContext") instanceof WebApplicationContext;
+        Members.call(event, "getApplicationContext") instanceof WebApplicationContext;
     WebServer started = new WebServer(event.getSource(), hasServlets);
     if (started.isTomcat && SetUpClock.reachesJvm()) {
       Catalina.shareClock(started.server);
@@ -58,7 +58,7 @@ final class WebServer {
     }
     return isTomcat
         ? Catalina.connector(server, portOf(uri)).isPresent()
-        : Fields.call(server, "getPort", Integer.class) == portOf(uri);
+        : (Integer) Members.get(server, "getPort") == portOf(uri);
   }
 
   /** Ends the test unless requests to this address can be simulated. */
@@ -124,7 +124,7 @@ final class WebServer {
     }
 
     private static Tomcat tomcat(Object server) {
-      return Fields.require(server, "tomcat", Tomcat.class);
+      return (Tomcat) Members.get(server, "getTomcat");
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.synod.junit.spring.messaging;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
 import dev.synod.junit.spring.remote.Json;
@@ -61,7 +62,7 @@ final class Jms implements Messaging {
   @Override
   public void adapt(Object found, ClientSearch.Replacer replacer) {
     if (found instanceof JmsTemplate) {
-      replacer.replace(found, "connectionFactory", original -> connections);
+      replacer.replace(found, PrivateMember.JMS_CONNECTIONS, original -> connections);
     }
   }
 

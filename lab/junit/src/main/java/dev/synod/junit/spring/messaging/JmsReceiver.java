@@ -1,7 +1,7 @@
 package dev.synod.junit.spring.messaging;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -66,7 +66,7 @@ final class JmsReceiver implements Listener {
   public void receive(Delivery delivery) {
     if (container.getMessageSelector() != null
         || !(container instanceof DefaultMessageListenerContainer)
-        || Fields.get(container, "transactionManager") != null) {
+        || PrivateMember.JMS_TRANSACTIONS.get(container) != null) {
       throw ActiveRun.refuse(
           ("the listener of %s uses a selector, a transaction manager or another container"
                   + " than the default, which is not simulated")

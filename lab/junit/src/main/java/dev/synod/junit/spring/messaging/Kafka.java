@@ -2,9 +2,9 @@ package dev.synod.junit.spring.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
-import dev.synod.junit.spring.remote.Fields;
 import dev.synod.junit.spring.remote.Json;
 import dev.synod.junit.spring.remote.StandIn;
 import java.util.ArrayList;
@@ -44,15 +44,15 @@ final class Kafka implements Messaging {
   @Override
   public void adapt(Object found, ClientSearch.Replacer replacer) {
     if (found instanceof KafkaTemplate) {
-      replacer.replace(found, "producerFactory", this::producerFactory);
+      replacer.replace(found, PrivateMember.KAFKA_PRODUCERS, this::producerFactory);
       // With observation, the template would ask the broker for this.
-      replacer.replace(found, "clusterId", unknown -> "simulated");
+      replacer.replace(found, PrivateMember.KAFKA_CLUSTER_ID, unknown -> "simulated");
     } else if (found instanceof KafkaAdmin admin) {
       admin.setAutoCreate(false);
     } else if (found.getClass().getName().endsWith("kafka.listener.FailedRecordTracker")) {
       replacer.replace(
           found,
-          "backOffHandler",
+          PrivateMember.KAFKA_BACK_OFF,
           handler -> handler instanceof DefaultBackOffHandler ? KafkaReceiver.BACK_OFF : handler);
     }
   }
@@ -90,13 +90,13 @@ final class Kafka implements Messaging {
         throw new IllegalStateException(any.getClass().getName() + " is not simulated");
       }
       ConsumerFactory<?, ?> factory =
-          Fields.require(container, "consumerFactory", ConsumerFactory.class);
+          PrivateMember.KAFKA_CONSUMERS.require(container, ConsumerFactory.class);
       Listener listener = new KafkaReceiver(container, factory);
       (takeover.receives(container.isAutoStartup()) ? listeners : stopped).add(listener);
       if (takeover.disablesContainers()) {
         container.setAutoStartup(false);
-        Fields.set(
-            container, "consumerFactory", Facade.of(ConsumerFactory.class, call -> refuse()));
+        PrivateMember.KAFKA_CONSUMERS.set(
+            container, Facade.of(ConsumerFactory.class, call -> refuse()));
       }
     }
     listeners.sort(Comparator.comparing(Object::toString));

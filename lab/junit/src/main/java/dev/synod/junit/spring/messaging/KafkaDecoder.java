@@ -1,8 +1,8 @@
 package dev.synod.junit.spring.messaging;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,7 @@ final class KafkaDecoder {
         given != null ? given : (Deserializer<?>) KafkaSender.instantiate(properties, property);
     if (given == null
         || (factory instanceof DefaultKafkaConsumerFactory
-            && Fields.require(factory, "configureDeserializers", Boolean.class))) {
+            && PrivateMember.KAFKA_CONFIGURES_DESERIALIZERS.require(factory, Boolean.class))) {
       chosen.configure(properties, property.startsWith("key"));
     }
     return chosen;

@@ -1,8 +1,8 @@
 package dev.synod.junit.spring.messaging;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,7 +171,7 @@ final class KafkaReceiver implements Listener {
     @SuppressWarnings("unchecked") // The container passes the same records to both.
     private void intercept(ConsumerRecord<Object, Object> record) {
       RecordInterceptor<Object, Object> interceptor =
-          Fields.get(container, "recordInterceptor", RecordInterceptor.class);
+          PrivateMember.KAFKA_INTERCEPTOR.of(container).get(RecordInterceptor.class);
       var passed = interceptor == null ? record : interceptor.intercept(record, consumer);
       if (passed == null) {
         return;

@@ -2,8 +2,8 @@ package dev.synod.junit.spring.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
-import dev.synod.junit.spring.remote.Fields;
 import dev.synod.junit.spring.remote.Json;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class KafkaTopics {
   void readDeclarations() {
     List<Object> declared = new ArrayList<>(context.getBeansOfType(NewTopic.class).values());
     for (Object several : context.getBeansOfType(KafkaAdmin.NewTopics.class).values()) {
-      Collection<?> topics = Fields.require(several, "newTopics", Collection.class);
+      Collection<?> topics = PrivateMember.KAFKA_TOPICS.require(several, Collection.class);
       declared.addAll(topics);
     }
     for (Object one : declared) {

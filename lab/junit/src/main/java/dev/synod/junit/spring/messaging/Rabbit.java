@@ -2,6 +2,7 @@ package dev.synod.junit.spring.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
 import dev.synod.junit.spring.remote.Json;
@@ -50,7 +51,7 @@ final class Rabbit implements Messaging {
     if (found instanceof RabbitTemplate) {
       replacer.replace(
           found,
-          "connectionFactory",
+          PrivateMember.RABBIT_CONNECTIONS,
           original ->
               original instanceof ConnectionFactory factory && Facade.methodsOf(factory) == null
                   ? factories.computeIfAbsent(factory, this::connectionFactory)

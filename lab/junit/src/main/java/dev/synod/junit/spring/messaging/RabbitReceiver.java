@@ -2,11 +2,9 @@ package dev.synod.junit.spring.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rabbitmq.client.Channel;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.messaging.RabbitRoutes.Published;
 import dev.synod.junit.spring.remote.ActiveRun;
-import dev.synod.junit.spring.remote.Fields;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -21,7 +19,6 @@ import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer
 import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
 import org.springframework.amqp.rabbit.support.MessagePropertiesConverter;
 import org.springframework.util.ErrorHandler;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Stands in for the consumers of a {@code @RabbitListener}'s container. The container itself runs
@@ -33,21 +30,12 @@ final class RabbitReceiver implements Listener {
   private final ActiveRun run;
   private final RabbitRoutes routes;
   private final List<String> queues;
-  private final Method execute;
 
   RabbitReceiver(AbstractMessageListenerContainer container, ActiveRun run, RabbitRoutes routes) {
     this.container = container;
     this.run = run;
     this.routes = routes;
     this.queues = List.of(container.getQueueNames());
-    Method found =
-        ReflectionUtils.findMethod(
-            container.getClass(), "doExecuteListener", Channel.class, Object.class);
-    if (found == null) {
-      throw Fields.unsupported(container.getClass(), "it has no method doExecuteListener");
-    }
-    this.execute = found;
-    execute.setAccessible(true);
   }
 
   @Override
@@ -58,17 +46,18 @@ final class RabbitReceiver implements Listener {
   @Override
   public int concurrency() {
     if (container instanceof DirectMessageListenerContainer) {
-      return field("consumersPerQueue", Integer.class) * queues.size();
+      return PrivateMember.RABBIT_CONSUMERS_PER_QUEUE.require(container, Integer.class)
+          * queues.size();
     }
-    Integer most = Fields.get(container, "maxConcurrentConsumers", Integer.class);
-    return most != null ? most : field("concurrentConsumers", Integer.class);
+    Integer most = PrivateMember.RABBIT_MAX_CONSUMERS.of(container).get(Integer.class);
+    return most != null ? most : PrivateMember.RABBIT_CONSUMERS.require(container, Integer.class);
   }
 
   @Override
   public void receive(Delivery delivery) {
-    if (field("isBatchListener", Boolean.class)
+    if (PrivateMember.RABBIT_BATCHES.require(container, Boolean.class)
         || container.isChannelTransacted()
-        || Fields.get(container, "transactionManager") != null) {
+        || PrivateMember.RABBIT_TRANSACTIONS.get(container) != null) {
       throw ActiveRun.refuse(
           "the listener of "
               + this
@@ -80,8 +69,7 @@ final class RabbitReceiver implements Listener {
       delivery.acknowledge();
     }
     try {
-      ReflectionUtils.invokeMethod(
-          execute, container, channel.open(false, false), decode(delivery));
+      PrivateMember.RABBIT_EXECUTE.call(container, channel.open(false, false), decode(delivery));
     } catch (RuntimeException failure) {
       delivery.failed(failure);
       settle(delivery, channel, handle(failure));
@@ -99,7 +87,8 @@ final class RabbitReceiver implements Listener {
         new com.rabbitmq.client.Envelope(
             attempt, attempt > 1, published.exchange(), published.key());
     MessageProperties properties =
-        field("messagePropertiesConverter", MessagePropertiesConverter.class)
+        PrivateMember.RABBIT_CONVERTER
+            .require(container, MessagePropertiesConverter.class)
             .toMessageProperties(published.properties(), envelope, UTF_8.name());
     properties.setConsumerQueue(delivery.envelope().source());
     return new Message(published.body().clone(), properties);
@@ -108,7 +97,9 @@ final class RabbitReceiver implements Listener {
   /** The error handler marks a failure as fatal by throwing another exception. */
   private RuntimeException handle(RuntimeException failure) {
     try {
-      field("errorHandler", ErrorHandler.class).handleError(failure);
+      PrivateMember.RABBIT_ERROR_HANDLER
+          .require(container, ErrorHandler.class)
+          .handleError(failure);
       return failure;
     } catch (RuntimeException verdict) {
       return verdict;
@@ -125,7 +116,7 @@ final class RabbitReceiver implements Listener {
     } else {
       channel.reject(
           !isCausedBy(failure, AmqpRejectAndDontRequeueException.class)
-              && (field("defaultRequeueRejected", Boolean.class)
+              && (PrivateMember.RABBIT_REQUEUES.require(container, Boolean.class)
                   || isCausedBy(failure, ImmediateRequeueAmqpException.class)));
     }
   }
@@ -133,10 +124,6 @@ final class RabbitReceiver implements Listener {
   private static boolean isCausedBy(Throwable failure, Class<?> type) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .anyMatch(type::isInstance);
-  }
-
-  private <T> T field(String name, Class<T> type) {
-    return Fields.require(container, name, type);
   }
 
   @Override

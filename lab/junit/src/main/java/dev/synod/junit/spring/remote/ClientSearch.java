@@ -1,6 +1,8 @@
 package dev.synod.junit.spring.remote;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -46,6 +48,12 @@ public final class ClientSearch implements BeanPostProcessor {
   public interface Replacer {
     /** Replaces the value of a field with a function of it. */
     void replace(Object client, String field, UnaryOperator<@Nullable Object> replacement);
+
+    /** Replaces the value of a declared field. Libraries use this method. */
+    default void replace(
+        Object client, PrivateMember field, UnaryOperator<@Nullable Object> replacement) {
+      replace(client, field.member(), replacement);
+    }
   }
 
   /** Frameworks whose large object graphs hold no clients of the application. */
@@ -105,29 +113,27 @@ public final class ClientSearch implements BeanPostProcessor {
   /** A replacement that lasts for a run. A test may change the field between the runs. */
   private static final class Swap {
 
-    private final Object client;
-    private final String field;
+    private final ObjectField field;
     private final UnaryOperator<@Nullable Object> with;
     private @Nullable Object original;
     private @Nullable Object replacement;
 
-    Swap(Object client, String field, UnaryOperator<@Nullable Object> with) {
-      this.client = client;
+    Swap(ObjectField field, UnaryOperator<@Nullable Object> with) {
       this.field = field;
       this.with = with;
-      this.original = Fields.get(client, field);
+      this.original = field.get();
       this.replacement = with.apply(original);
     }
 
     @SuppressWarnings("ReferenceEquality") // An equal object may be another transport.
     void apply(RunThreads threads) {
-      Object found = Fields.get(client, field);
+      Object found = field.get();
       if (found != original) {
         original = found;
         replacement = threads.<@Nullable Object, RuntimeException>outside(() -> with.apply(found));
       }
-      Fields.set(client, field, replacement);
-      threads.resources().onEnd(() -> Fields.set(client, field, found));
+      field.set(replacement);
+      threads.resources().onEnd(() -> field.set(found));
     }
   }
 
@@ -224,14 +230,15 @@ public final class ClientSearch implements BeanPostProcessor {
   }
 
   private static void replace(Object client, String field, UnaryOperator<@Nullable Object> with) {
-    Fields.set(client, field, with.apply(Fields.get(client, field)));
+    ObjectField transport = ObjectField.named(client, field);
+    transport.set(with.apply(transport.get()));
   }
 
   private static Replacer duringRuns(List<Swap> swaps) {
     return new Replacer() {
       @Override
       public void replace(Object client, String field, UnaryOperator<@Nullable Object> with) {
-        swaps.add(new Swap(client, field, with));
+        swaps.add(new Swap(ObjectField.named(client, field), with));
       }
     };
   }

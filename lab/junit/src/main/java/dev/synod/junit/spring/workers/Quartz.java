@@ -1,6 +1,7 @@
 package dev.synod.junit.spring.workers;
 
-import java.lang.reflect.Method;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.PrivateMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Gives each Quartz scheduler its own entries in the JVM's one registry of data sources. Their
@@ -23,7 +23,7 @@ final class Quartz {
   private Quartz() {}
 
   static boolean isFactory(Class<?> type) {
-    return is(type, SPRING + "SchedulerFactoryBean");
+    return Members.is(type, SPRING + "SchedulerFactoryBean");
   }
 
   /** Does nothing unless the bean is a factory whose scheduler uses a data source bean. */
@@ -32,60 +32,55 @@ final class Quartz {
     if (!isFactory(bean.getClass())) {
       return;
     }
-    Object scheduler = Slot.of(bean, "scheduler").get();
-    if (scheduler == null || !is(scheduler.getClass(), "org.quartz.impl.StdScheduler")) {
+    Object scheduler = PrivateMember.QUARTZ_SCHEDULER.get(bean);
+    if (scheduler == null || !Members.is(scheduler.getClass(), "org.quartz.impl.StdScheduler")) {
       return;
     }
-    Object resources = Slot.of(Slot.of(scheduler, "sched").value(), "resources").value();
-    Object store = Slot.of(resources, "jobStore").value();
-    if (!is(store.getClass(), SPRING + "LocalDataSourceJobStore")) {
+    Object resources =
+        PrivateMember.QUARTZ_RESOURCES.require(PrivateMember.QUARTZ_CORE.require(scheduler));
+    Object store = PrivateMember.QUARTZ_JOB_STORE.require(resources);
+    if (!Members.is(store.getClass(), SPRING + "LocalDataSourceJobStore")) {
       return;
     }
     Class<?> registry =
         ClassUtils.resolveClassName(
             "org.quartz.utils.DBConnectionManager", scheduler.getClass().getClassLoader());
-    Method getter = Objects.requireNonNull(ReflectionUtils.findMethod(registry, "getInstance"));
-    Object instance = Objects.requireNonNull(ReflectionUtils.invokeMethod(getter, null));
-    Map<String, Object> providers = (Map<String, Object>) Slot.of(instance, "providers").value();
+    Object instance = Members.get(registry, "getInstance");
+    Map<String, Object> providers =
+        (Map<String, Object>) PrivateMember.QUARTZ_PROVIDERS.require(instance);
     String suffix = "#" + STORES.incrementAndGet();
-    for (String field : List.of("dsName", "nonManagedTxDsName")) {
-      Slot name = Slot.of(store, field);
-      providers.put(name.value() + suffix, Objects.requireNonNull(providers.get(name.value())));
-      name.set(name.value() + suffix);
+    for (PrivateMember field :
+        List.of(PrivateMember.QUARTZ_SOURCE, PrivateMember.QUARTZ_UNMANAGED_SOURCE)) {
+      String name = field.require(store, String.class);
+      providers.put(name + suffix, Objects.requireNonNull(providers.get(name)));
+      field.set(store, name + suffix);
     }
   }
 
   /** Returns the keys of the triggers in the store of a factory's scheduler. */
   static List<String> triggers(Object factory) {
-    Object scheduler = Slot.of(factory, "scheduler").get();
-    if (scheduler == null || call(scheduler, "isShutdown").equals(true)) {
+    Object scheduler = PrivateMember.QUARTZ_SCHEDULER.get(factory);
+    if (scheduler == null || Members.get(scheduler, "isShutdown").equals(true)) {
       return List.of();
     }
     Class<?> matcher =
         ClassUtils.resolveClassName(
             "org.quartz.impl.matchers.GroupMatcher", scheduler.getClass().getClassLoader());
-    Object any = ReflectionUtils.invokeMethod(ClassUtils.getMethod(matcher, "anyGroup"), null);
-    Method getter = ClassUtils.getMethod(scheduler.getClass(), "getTriggerKeys", matcher);
-    Object keys = Objects.requireNonNull(ReflectionUtils.invokeMethod(getter, scheduler, any));
+    Object keys = Members.get(scheduler, "getTriggerKeys", Members.get(matcher, "anyGroup"));
     return ((Set<?>) keys).stream().map(Object::toString).sorted().toList();
   }
 
   /** Returns the key of the trigger that has fired a job with this context. */
   static String triggerOf(Object context) {
-    return keyOf(call(context, "getTrigger"));
+    return keyOf(Members.get(context, "getTrigger"));
   }
 
   static String keyOf(Object trigger) {
-    return call(trigger, "getKey").toString();
+    return Members.get(trigger, "getKey").toString();
   }
 
   static String neverDue(String trigger) {
     return "the Quartz trigger " + trigger + ", which was never due";
-  }
-
-  private static Object call(Object target, String name) {
-    Method method = ClassUtils.getMethod(target.getClass(), name);
-    return Objects.requireNonNull(ReflectionUtils.invokeMethod(method, target));
   }
 
   /** Returns a visitor of fields that passes on only the next times of triggers. */
@@ -95,10 +90,5 @@ final class Quartz {
         visitor.accept(field, value);
       }
     };
-  }
-
-  private static boolean is(Class<?> type, String name) {
-    Class<?> parent = type.getSuperclass();
-    return type.getName().equals(name) || (parent != null && is(parent, name));
   }
 }

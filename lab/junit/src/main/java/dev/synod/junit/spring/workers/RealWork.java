@@ -2,6 +2,7 @@ package dev.synod.junit.spring.workers;
 
 import dev.synod.agent.hooks.WorkerHooks;
 import dev.synod.junit.jvm.WorkerThreads;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.time.EncodedTimes;
 import java.io.Serial;
 import java.sql.SQLException;
@@ -214,7 +215,7 @@ final class RealWork implements WorkerHooks.Observer {
     Work.Scheduled scheduled = null;
     for (Object wrapper : in.wrappers()) {
       if (scheduled == null && wrapper instanceof FutureTask<?>) {
-        scheduled = new Work.Scheduled(pool, task, Slot.of(wrapper, "time"), delay);
+        scheduled = new Work.Scheduled(pool, task, PrivateMember.TASK_DUE_TIME.of(wrapper), delay);
       } else if (scheduled != null && wrapper.getClass().getName().equals(TRIGGERED)) {
         return new Work.Triggered(scheduled, wrapper);
       }

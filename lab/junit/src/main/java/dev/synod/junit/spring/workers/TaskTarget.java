@@ -1,5 +1,7 @@
 package dev.synod.junit.spring.workers;
 
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.memory.Snapshot;
 import java.security.CodeSource;
 import java.util.ArrayDeque;
@@ -133,10 +135,10 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
   }
 
   /** Returns their fields that hold this thread. */
-  List<Slot> slotsOf(Thread thread) {
-    List<Slot> slots = new ArrayList<>();
+  List<ObjectField> slotsOf(Thread thread) {
+    List<ObjectField> slots = new ArrayList<>();
     for (Object owner : owners()) {
-      Slot.of(owner).stream()
+      ObjectField.includingJdk(owner).stream()
           .filter(slot -> slot.field().getType() == Thread.class && !slot.isFinal())
           .filter(slot -> thread.equals(slot.get()))
           .forEach(slots::add);
@@ -216,7 +218,7 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
     }
     List<Object> values = isTask(object) ? values(object) : new ArrayList<>();
     if (object instanceof Thread thread) {
-      values.addAll(values(Slot.of(thread, Thread.class, "holder").value()));
+      values.addAll(values(PrivateMember.THREAD_HOLDER.require(thread)));
     }
     return values.stream().filter(value -> isTask(value) && !(value instanceof Thread)).toList();
   }
@@ -230,7 +232,7 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
 
   private static List<Object> values(Object object) {
     List<Object> values = new ArrayList<>();
-    for (Slot slot : Slot.of(object)) {
+    for (ObjectField slot : ObjectField.includingJdk(object)) {
       Object value = slot.field().getType().isPrimitive() ? null : slot.get();
       if (value != null) {
         values.add(value);

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring.workers;
 
 import dev.synod.agent.hooks.Installation;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.workers.Worker.Role;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
@@ -68,7 +69,7 @@ final class UnsimulatedWorkReport {
     for (Object wrapper : target.wrappers()) {
       if (wrapper instanceof CompletableFuture.AsynchronousCompletionTask
           && wrapper.getClass().getNestHost() == CompletableFuture.class
-          && Slot.of(wrapper, "dep").get() instanceof Future<?> result) {
+          && PrivateMember.FUTURE_OF_STAGE.get(wrapper) instanceof Future<?> result) {
         futures.add(result);
       }
     }

@@ -2,10 +2,11 @@ package dev.synod.junit.spring.workers;
 
 import dev.synod.agent.hooks.Natives;
 import dev.synod.junit.jvm.WorkerThreads;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import java.lang.Thread.UncaughtExceptionHandler;
-import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Objects;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.Executor;
@@ -17,7 +18,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ReflectionUtils;
 
 /** A thread or a task that can be started again, by a real thread or by a simulated one. */
 sealed interface Work {
@@ -57,7 +57,8 @@ sealed interface Work {
    *
    * @param slots fields that a loop may compare with the current thread
    */
-  record OfThread(Thread subject, List<Slot> slots, @Nullable UncaughtExceptionHandler handler)
+  record OfThread(
+      Thread subject, List<ObjectField> slots, @Nullable UncaughtExceptionHandler handler)
       implements Work {
 
     static OfThread of(Thread thread, TaskTarget target) {
@@ -91,7 +92,10 @@ sealed interface Work {
     }
 
     private Thread deputy(Runnable ended) {
-      Runnable code = subject.isVirtual() ? (Runnable) Slot.of(subject, "task").value() : subject;
+      Runnable code =
+          subject.isVirtual()
+              ? (Runnable) PrivateMember.VIRTUAL_THREAD_TASK.require(subject)
+              : subject;
       Runnable body =
           () -> {
             code.run();
@@ -154,7 +158,10 @@ sealed interface Work {
    * @param due the field in which the JDK's future keeps its due time
    */
   record Scheduled(
-      ScheduledThreadPoolExecutor pool, RunnableScheduledFuture<?> subject, Slot due, long nanos)
+      ScheduledThreadPoolExecutor pool,
+      RunnableScheduledFuture<?> subject,
+      ObjectField due,
+      long nanos)
       implements Work {
     @Override
     public void start() {
@@ -170,7 +177,7 @@ sealed interface Work {
 
     @Override
     public List<Object> progress() {
-      return List.of(due.value(), subject.isDone());
+      return List.of(due.require(Long.class), subject.isDone());
     }
 
     @Override
@@ -198,14 +205,12 @@ sealed interface Work {
 
     @Override
     public void start() {
-      Method schedule = ReflectionUtils.findMethod(task.getClass(), "schedule");
-      ReflectionUtils.makeAccessible(Objects.requireNonNull(schedule));
-      ReflectionUtils.invokeMethod(schedule, task);
+      Members.call(task, "schedule");
     }
 
     @Override
     public List<Object> progress() {
-      Object future = Slot.of(task, "currentFuture").value();
+      Object future = PrivateMember.TRIGGER_FUTURE.require(task);
       return List.of(future, ((Future<?>) future).isDone());
     }
 
@@ -247,7 +252,7 @@ sealed interface Work {
 
     @Override
     public boolean withdraw() {
-      Slot state = Slot.of(subject, TimerTask.class, "state");
+      ObjectField state = PrivateMember.TIMER_TASK_STATE.of(subject);
       Object before = state.get();
       state.set(CANCELLED);
       timer.purge();
@@ -258,7 +263,7 @@ sealed interface Work {
     @Override
     public List<Object> progress() {
       return List.of(
-          subject.scheduledExecutionTime(), Slot.of(subject, TimerTask.class, "state").value());
+          subject.scheduledExecutionTime(), PrivateMember.TIMER_TASK_STATE.require(subject));
     }
 
     @Override
@@ -273,9 +278,9 @@ sealed interface Work {
 
     @Override
     public boolean isCancelled() {
-      Object thread = Slot.of(timer, Timer.class, "thread").value();
-      return Slot.of(subject, TimerTask.class, "state").value().equals(CANCELLED)
-          || Slot.of(thread, "newTasksMayBeScheduled").value().equals(false);
+      Object thread = PrivateMember.TIMER_THREAD.require(timer);
+      return PrivateMember.TIMER_TASK_STATE.require(subject).equals(CANCELLED)
+          || PrivateMember.TIMER_ACCEPTS_TASKS.require(thread).equals(false);
     }
   }
 }

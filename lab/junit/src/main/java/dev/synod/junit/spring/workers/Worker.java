@@ -1,12 +1,13 @@
 package dev.synod.junit.spring.workers;
 
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.memory.Snapshot;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class Worker {
     REAL
   }
 
-  private record Saved(Slot slot, @Nullable Object value) {}
+  private record Saved(ObjectField slot, @Nullable Object value) {}
 
   final Work work;
   final TaskTarget target;
@@ -77,19 +78,19 @@ final class Worker {
       }
     }
     if (work instanceof Work.Triggered triggered) {
-      save(Slot.of(triggered.task(), "triggerContext").value(), own);
-      saved.add(new Saved(Slot.of(triggered.task(), "currentFuture"), work.subject()));
+      save(PrivateMember.TRIGGER_CONTEXT.require(triggered.task()), own);
+      saved.add(new Saved(PrivateMember.TRIGGER_FUTURE.of(triggered.task()), work.subject()));
     }
   }
 
   /** The fields that the application and its libraries declare are restored with the beans. */
   private void save(Object wrapper, Predicate<Class<?>> own) {
-    for (Slot slot : Slot.of(wrapper)) {
+    for (ObjectField slot : ObjectField.includingJdk(wrapper)) {
       Class<?> type = slot.field().getDeclaringClass();
       if (!slot.isFinal() && !own.test(type) && !TaskTarget.isLibrary(type)) {
         saved.add(new Saved(slot, slot.get()));
         if (slot.get() instanceof CompletableFuture<?> result && !result.isDone()) {
-          saved.add(new Saved(Slot.of(result, CompletableFuture.class, "result"), null));
+          saved.add(new Saved(PrivateMember.FUTURE_RESULT.of(result), null));
         }
       }
     }
@@ -103,7 +104,7 @@ final class Worker {
   /** The same, except that the real threads that wait for its future go on waiting for it. */
   void rewindForWaiters() {
     saved.stream()
-        .filter(each -> !each.slot.is(FutureTask.class, "waiters"))
+        .filter(each -> !PrivateMember.FUTURE_WAITERS.is(each.slot.field()))
         .forEach(each -> each.slot.set(each.value));
   }
 

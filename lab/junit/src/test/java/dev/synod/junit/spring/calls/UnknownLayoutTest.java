@@ -1,10 +1,14 @@
 package dev.synod.junit.spring.calls;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariConfig;
 import dev.synod.junit.Simulation;
+import dev.synod.junit.reflect.Members;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
-import dev.synod.junit.spring.remote.Fields;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.SpringVersion;
@@ -20,27 +24,42 @@ class UnknownLayoutTest {
     String start =
         "Synod does not support %s in version %s: "
             .formatted(factory.getClass().getName(), SpringVersion.getVersion());
-    assertThatThrownBy(() -> Fields.get(factory, "socket"))
+    assertThatThrownBy(() -> ObjectField.named(factory, "socket"))
         .hasMessageStartingWith(start + "it has no field socket");
-    assertThatThrownBy(() -> Fields.get(factory, "readTimeout", String.class))
+    assertThatThrownBy(() -> PrivateMember.TRANSPORT_TIMEOUT.of(factory).get(String.class))
         .hasMessageStartingWith(start + "its field readTimeout yields a java.lang.Integer");
-    assertThatThrownBy(() -> Fields.require(factory, "proxy", Object.class))
+    assertThatThrownBy(() -> ObjectField.named(factory, "proxy").require(Object.class))
         .hasMessageStartingWith(start + "its field proxy yields null");
-    assertThatThrownBy(() -> Fields.set(factory, "proxy", "text"))
+    assertThatThrownBy(() -> ObjectField.named(factory, "proxy").set("text"))
         .hasMessageStartingWith(start + "its field proxy is a java.net.Proxy");
-    assertThatThrownBy(() -> Fields.invoke(factory, "connect"))
+    assertThatThrownBy(() -> Members.call(factory, "connect"))
         .hasMessageStartingWith(start + "it has no method connect");
+    assertThatThrownBy(() -> PrivateMember.TRANSPORT_CLIENT.get(factory))
+        .hasMessageStartingWith(start + "it has no field httpClient");
+    assertThatThrownBy(() -> PrivateMember.TRANSPORT_CONTEXT.call(factory))
+        .hasMessageStartingWith(start + "it has no method createHttpContext");
+  }
+
+  @Test
+  void aFieldOfTheApplicationDoesNotHideThatOfTheLibrary() {
+    var config =
+        new HikariConfig() {
+          final String catalog = "of the application";
+        };
+    config.setCatalog("of the library");
+
+    assertThat(PrivateMember.HIKARI_CATALOG.get(config)).isEqualTo("of the library");
   }
 
   @Test
   void aSubclassOfTheApplicationIsReportedAsTheClassOfTheLibrary() {
-    assertThatThrownBy(() -> Fields.get(new SimpleClientHttpRequestFactory() {}, "socket"))
+    assertThatThrownBy(() -> ObjectField.named(new SimpleClientHttpRequestFactory() {}, "socket"))
         .hasMessageContaining("SimpleClientHttpRequestFactory in version");
   }
 
   @Test
   void theNameOfTheJarStandsInForAMissingVersion() {
-    assertThatThrownBy(() -> Fields.get(new NewTopic("orders", 1, (short) 1), "owner"))
+    assertThatThrownBy(() -> ObjectField.named(new NewTopic("orders", 1, (short) 1), "owner"))
         .hasMessageMatching(".*NewTopic in kafka-clients-[\\d.]+jar: .*");
   }
 
@@ -49,7 +68,7 @@ class UnknownLayoutTest {
     Simulation.Test catches =
         run -> {
           RunThreads threads = RunThreads.current();
-          assertThatThrownBy(() -> threads.outside(() -> Fields.get(factory, "socket")))
+          assertThatThrownBy(() -> threads.outside(() -> ObjectField.named(factory, "socket")))
               .isInstanceOf(IllegalStateException.class);
         };
     assertThatThrownBy(() -> Simulation.seeds(1).explore(catches))

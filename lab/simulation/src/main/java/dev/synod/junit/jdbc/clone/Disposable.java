@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc.clone;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
@@ -35,7 +35,7 @@ public final class Disposable {
   /** Whether Testcontainers' driver has started the server, and stops it with its last client. */
   public static boolean isContainer(DataSource source) {
     return Login.layers(source).stream()
-        .flatMap(layer -> Stream.of("url", "jdbcUrl").map(url -> Reflection.property(layer, url)))
+        .flatMap(layer -> Stream.of("url", "jdbcUrl").map(url -> DriverCalls.property(layer, url)))
         .anyMatch(url -> String.valueOf(url).matches("jdbc:tc:(?!.*TC_REUSABLE=true).*"));
   }
 

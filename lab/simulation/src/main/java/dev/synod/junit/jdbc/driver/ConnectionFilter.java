@@ -36,7 +36,7 @@ public record ConnectionFilter(
     return (proxy, method, values) -> {
       String name = method.getName();
       if (name.equals("equals")) {
-        return Reflection.isSame(proxy, values[0]);
+        return DriverCalls.isSame(proxy, values[0]);
       }
       if (name.equals("getConnection") && connection != null) {
         return connection;
@@ -49,12 +49,12 @@ public record ConnectionFilter(
             name.startsWith("execute") || name.startsWith("prepare") || name.equals("addBatch");
         values[0] = sql ? statements.apply(text) : names.apply(method, text);
       }
-      Object result = Reflection.invoke(real, method, values);
+      Object result = DriverCalls.invoke(real, method, values);
       Class<?> returned = method.getReturnType();
       boolean leadsBack =
           Statement.class.isAssignableFrom(returned) || returned == DatabaseMetaData.class;
       return leadsBack && result != null
-          ? Reflection.proxy(returned, handler(result, proxy))
+          ? DriverCalls.proxy(returned, handler(result, proxy))
           : result;
     };
   }

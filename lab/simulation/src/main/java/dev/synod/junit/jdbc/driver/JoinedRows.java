@@ -19,7 +19,7 @@ public final class JoinedRows implements InvocationHandler {
   }
 
   public static ResultSet of(List<ResultSet> parts) {
-    return Reflection.proxy(ResultSet.class, new JoinedRows(parts));
+    return DriverCalls.proxy(ResultSet.class, new JoinedRows(parts));
   }
 
   @Override
@@ -35,7 +35,7 @@ public final class JoinedRows implements InvocationHandler {
               "ResultSet.%s is not simulated for the keys of a batch. Read them with next()."
                   .formatted(method.getName()));
       default ->
-          Reflection.invoke(parts.get(current), method, values == null ? new Object[0] : values);
+          DriverCalls.invoke(parts.get(current), method, values == null ? new Object[0] : values);
     };
   }
 

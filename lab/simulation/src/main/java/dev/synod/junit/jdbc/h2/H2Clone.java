@@ -3,11 +3,12 @@ package dev.synod.junit.jdbc.h2;
 import dev.synod.junit.jdbc.clone.Clone;
 import dev.synod.junit.jdbc.clone.CloneNames;
 import dev.synod.junit.jdbc.clone.Disposable;
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.reflect.PrivateMember;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -86,8 +87,8 @@ public final class H2Clone implements Clone {
 
   private String settings(Control from) throws SQLException {
     Object defaults =
-        Reflection.read(Reflection.load(login.driver, "org.h2.engine.DbSettings"), "DEFAULT");
-    Map<?, ?> fixed = (Map<?, ?>) Reflection.get(Objects.requireNonNull(defaults), "getSettings");
+        PrivateMember.H2_DEFAULTS.get(DriverCalls.load(login.driver, "org.h2.engine.DbSettings"));
+    Map<?, ?> fixed = (Map<?, ?>) DriverCalls.get(Objects.requireNonNull(defaults), "getSettings");
     Map<String, String> chosen = new LinkedHashMap<>();
     for (List<String> row : from.rows("SELECT * FROM INFORMATION_SCHEMA.SETTINGS")) {
       Object usual = fixed.get(row.get(0));
@@ -120,8 +121,8 @@ public final class H2Clone implements Clone {
       try (Connection connection = owner.connection()) {
         new Control(connection).execute("SHUTDOWN");
       } finally {
-        Class<?> files = Reflection.load(login.driver, "org.h2.store.fs.FileUtils");
-        Reflection.call(files, "deleteRecursive", "memFS:" + directory, true);
+        Class<?> files = DriverCalls.load(login.driver, "org.h2.store.fs.FileUtils");
+        DriverCalls.call(files, "deleteRecursive", "memFS:" + directory, true);
       }
     }
   }

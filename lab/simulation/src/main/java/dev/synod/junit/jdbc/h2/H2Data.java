@@ -1,9 +1,10 @@
 package dev.synod.junit.jdbc.h2;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Markers;
+import dev.synod.junit.reflect.PrivateMember;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,16 +32,16 @@ public final class H2Data {
       this.table = table;
       this.name = name(table);
       this.copy = "SYNOD_COPY_" + number;
-      for (Object column : (Object[]) Reflection.get(table, "getColumns")) {
-        if (!(boolean) Reflection.get(column, "isGenerated")) {
-          stored.add(quote(Reflection.get(column, "getName")));
+      for (Object column : (Object[]) DriverCalls.get(table, "getColumns")) {
+        if (!(boolean) DriverCalls.get(column, "isGenerated")) {
+          stored.add(quote(DriverCalls.get(column, "getName")));
         }
       }
       this.columns = String.join(", ", stored);
     }
 
     long currentVersion() {
-      return (long) Reflection.get(table, "getMaxDataModificationId");
+      return (long) DriverCalls.get(table, "getMaxDataModificationId");
     }
   }
 
@@ -73,18 +74,18 @@ public final class H2Data {
   }
 
   private static String name(Object object) {
-    Object schema = Reflection.get(Reflection.get(object, "getSchema"), "getName");
-    return quote(schema) + "." + quote(Reflection.get(object, "getName"));
+    Object schema = DriverCalls.get(DriverCalls.get(object, "getSchema"), "getName");
+    return quote(schema) + "." + quote(DriverCalls.get(object, "getName"));
   }
 
   /** Returns what a method of each schema lists, without views and temporary objects. */
   private List<Object> objects(String getter, Object... values) {
     List<Object> found = new ArrayList<>();
-    for (Object schema : (Collection<?>) Reflection.get(database, "getAllSchemas")) {
-      Object objects = Reflection.get(schema, getter, values);
+    for (Object schema : (Collection<?>) DriverCalls.get(database, "getAllSchemas")) {
+      Object objects = DriverCalls.get(schema, getter, values);
       for (Object object : (Collection<?>) objects) {
         if (object.getClass().getSimpleName().matches("MVTable|MVSecondaryIndex|Sequence")
-            && !(boolean) Reflection.get(object, "isTemporary")) {
+            && !(boolean) DriverCalls.get(object, "isTemporary")) {
           found.add(object);
         }
       }
@@ -101,7 +102,7 @@ public final class H2Data {
   }
 
   void copy() throws SQLException {
-    if (!(boolean) Reflection.get(Reflection.get(session, "getUser"), "isAdmin")) {
+    if (!(boolean) DriverCalls.get(DriverCalls.get(session, "getUser"), "isAdmin")) {
       throw new UncontrolledException(
           "To reset the data, the H2 user must be an administrator, such as the database's"
               + " creator.");
@@ -118,10 +119,10 @@ public final class H2Data {
       tables.add(table);
     }
     for (Object sequence : objects("getAllSequences")) {
-      sequences.add(new Sequence(sequence, (long) Reflection.get(sequence, "getBaseValue")));
+      sequences.add(new Sequence(sequence, (long) DriverCalls.get(sequence, "getBaseValue")));
     }
     // The data of an in-memory database ends with the JVM.
-    if ((boolean) Reflection.get(database, "isPersistent")) {
+    if ((boolean) DriverCalls.get(database, "isPersistent")) {
       mark();
     }
     markers.dirty();
@@ -151,8 +152,8 @@ public final class H2Data {
   }
 
   private void checkOtherWriters() {
-    for (Object other : (Object[]) Reflection.get(database, "getSessions", false)) {
-      if ((boolean) Reflection.get(other, "hasPendingTransaction")) {
+    for (Object other : (Object[]) DriverCalls.get(database, "getSessions", false)) {
+      if ((boolean) DriverCalls.get(other, "hasPendingTransaction")) {
         throw Control.otherClient("a connection with uncommitted changes");
       }
     }
@@ -162,7 +163,7 @@ public final class H2Data {
     checkOtherWriters();
     List<Table> changed = new ArrayList<>();
     for (Table table : tables) {
-      String word = Reflection.get(table.table, "getName").toString().toLowerCase(Locale.ROOT);
+      String word = DriverCalls.get(table.table, "getName").toString().toLowerCase(Locale.ROOT);
       if (table.version != table.currentVersion() || written.contains(word)) {
         changed.add(table);
       }
@@ -177,10 +178,10 @@ public final class H2Data {
     }
     // An identity column has a sequence too. Some modes advance it when a row is inserted.
     for (Sequence saved : sequences) {
-      if ((long) Reflection.get(saved.sequence(), "getBaseValue") != saved.next()) {
-        Reflection.call(
+      if ((long) DriverCalls.get(saved.sequence(), "getBaseValue") != saved.next()) {
+        DriverCalls.call(
             saved.sequence(), "modify", saved.next(), null, null, null, null, null, null);
-        Reflection.call(saved.sequence(), "flush", session);
+        DriverCalls.call(saved.sequence(), "flush", session);
       }
     }
     markers.clean();
@@ -200,22 +201,22 @@ public final class H2Data {
   }
 
   private void refill(Object table, List<String> inserts) throws SQLException {
-    Object checked = Reflection.get(database, "getReferentialIntegrity");
-    Object triggers = Reflection.read(table, "triggers");
+    Object checked = DriverCalls.get(database, "getReferentialIntegrity");
+    Object triggers = PrivateMember.H2_TRIGGERS.get(table);
     // A stored row may violate a constraint that was added with NOCHECK.
-    Object constraints = Reflection.read(table, "constraints");
-    Reflection.call(database, "setReferentialIntegrity", false);
-    Reflection.write(table, "triggers", null);
-    Reflection.write(table, "constraints", null);
+    Object constraints = PrivateMember.H2_CONSTRAINTS.get(table);
+    DriverCalls.call(database, "setReferentialIntegrity", false);
+    PrivateMember.H2_TRIGGERS.set(table, null);
+    PrivateMember.H2_CONSTRAINTS.set(table, null);
     try {
       control.execute("TRUNCATE TABLE " + name(table));
       for (String insert : inserts) {
         control.execute(insert);
       }
     } finally {
-      Reflection.write(table, "triggers", triggers);
-      Reflection.write(table, "constraints", constraints);
-      Reflection.call(database, "setReferentialIntegrity", checked);
+      PrivateMember.H2_TRIGGERS.set(table, triggers);
+      PrivateMember.H2_CONSTRAINTS.set(table, constraints);
+      DriverCalls.call(database, "setReferentialIntegrity", checked);
     }
   }
 

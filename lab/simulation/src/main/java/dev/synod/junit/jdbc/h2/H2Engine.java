@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc.h2;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Engine;
@@ -8,6 +8,7 @@ import dev.synod.junit.jdbc.server.Markers;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.sql.Tokens;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -55,7 +56,7 @@ public final class H2Engine implements Engine {
       if (session == null) {
         super.nextBytes(bytes);
       } else {
-        ((Random) Reflection.get(session, "getRandom")).nextBytes(bytes);
+        ((Random) DriverCalls.get(session, "getRandom")).nextBytes(bytes);
       }
     }
   }
@@ -72,19 +73,19 @@ public final class H2Engine implements Engine {
   public H2Engine(Control control, Markers markers) throws SQLException {
     this.control = control;
     Object session = local(control);
-    this.database = Reflection.get(session, "getDatabase");
+    this.database = DriverCalls.get(session, "getDatabase");
     this.data = new H2Data(control, markers, database, session);
   }
 
   private static Optional<Object> embeddedSession(Control control) throws SQLException {
-    Class<?> type = Reflection.load(control.connection(), "org.h2.jdbc.JdbcConnection");
-    return Optional.of(Reflection.get(control.connection().unwrap(type), "getSession"))
+    Class<?> type = DriverCalls.load(control.connection(), "org.h2.jdbc.JdbcConnection");
+    return Optional.of(DriverCalls.get(control.connection().unwrap(type), "getSession"))
         .filter(session -> session.getClass().getSimpleName().equals("SessionLocal"));
   }
 
   /** Returns H2's object for the database, unless that is on a server. */
   public static Optional<Object> embeddedDatabase(Control control) throws SQLException {
-    return embeddedSession(control).map(session -> Reflection.get(session, "getDatabase"));
+    return embeddedSession(control).map(session -> DriverCalls.get(session, "getDatabase"));
   }
 
   public static Object local(Control control) throws SQLException {
@@ -101,8 +102,8 @@ public final class H2Engine implements Engine {
     if (!opened) {
       throw Control.otherClient("a simulation that runs at the same time");
     }
-    applicationListener = Reflection.read(database, "eventListener");
-    Class<?> type = Reflection.load(database, "org.h2.api.DatabaseEventListener");
+    applicationListener = PrivateMember.H2_LISTENER.get(database);
+    Class<?> type = DriverCalls.load(database, "org.h2.api.DatabaseEventListener");
     Object listener =
         Proxy.newProxyInstance(
             type.getClassLoader(),
@@ -113,12 +114,12 @@ public final class H2Engine implements Engine {
               }
               return applicationListener == null
                   ? null
-                  : Reflection.invoke(applicationListener, method, values);
+                  : DriverCalls.invoke(applicationListener, method, values);
             });
-    Reflection.call(database, "setEventListener", listener);
-    Class<?> random = Reflection.load(database, "org.h2.util.MathUtils");
-    if (!(Reflection.read(random, "secureRandom") instanceof SessionRandom)) {
-      Reflection.write(random, "secureRandom", new SessionRandom());
+    DriverCalls.call(database, "setEventListener", listener);
+    Class<?> random = DriverCalls.load(database, "org.h2.util.MathUtils");
+    if (!(PrivateMember.H2_RANDOM.get(random) instanceof SessionRandom)) {
+      PrivateMember.H2_RANDOM.set(random, new SessionRandom());
     }
     routines =
         Set.copyOf(control.column("SELECT LOWER(ROUTINE_NAME) FROM INFORMATION_SCHEMA.ROUTINES"));
@@ -133,10 +134,10 @@ public final class H2Engine implements Engine {
     Source.rejectDirectUse("H2");
     Object session = SESSIONS.get(Thread.currentThread());
     if (session != null) {
-      Reflection.write(session, "commandStartOrEnd", now);
+      PrivateMember.H2_COMMAND_TIME.set(session, now);
       // With a negative timeout, H2 tries a conflicting statement exactly twice.
-      Reflection.write(session, "lockTimeout", -1);
-      Reflection.write(Reflection.get(session, "getTransaction"), "timeoutMillis", 0);
+      PrivateMember.H2_LOCK_TIMEOUT.set(session, -1);
+      PrivateMember.H2_TRANSACTION_TIMEOUT.set(DriverCalls.get(session, "getTransaction"), 0);
     }
   }
 
@@ -144,7 +145,7 @@ public final class H2Engine implements Engine {
   public void close() throws SQLException {
     if (opened) {
       OPEN.remove(database);
-      Reflection.call(database, "setEventListener", applicationListener);
+      DriverCalls.call(database, "setEventListener", applicationListener);
       data.dropCopies();
     }
   }
@@ -169,7 +170,7 @@ public final class H2Engine implements Engine {
     Object local = local(session.control());
     sessions.put(session, local);
     SESSIONS.put(session.thread(), local);
-    session.id = (int) Reflection.get(local, "getId");
+    session.id = (int) DriverCalls.get(local, "getId");
     afterStatement(session, null);
   }
 
@@ -178,8 +179,8 @@ public final class H2Engine implements Engine {
     SESSIONS.remove(session.thread());
     Object local = sessions.remove(session);
     if (local != null) {
-      Reflection.call(local, "setLockTimeout", millis(session.lockTimeoutNanos));
-      Reflection.call(local, "setQueryTimeout", millis(session.queryTimeoutNanos));
+      DriverCalls.call(local, "setLockTimeout", millis(session.lockTimeoutNanos));
+      DriverCalls.call(local, "setQueryTimeout", millis(session.queryTimeoutNanos));
     }
   }
 
@@ -193,7 +194,7 @@ public final class H2Engine implements Engine {
 
   @Override
   public void seed(Session session, long seed) {
-    ((Random) Reflection.get(local(session), "getRandom")).setSeed(seed);
+    ((Random) DriverCalls.get(local(session), "getRandom")).setSeed(seed);
   }
 
   @Override
@@ -223,10 +224,13 @@ public final class H2Engine implements Engine {
     now = time;
     // After a partial rollback, a flag makes H2 spin on the transaction's locks without a timeout.
     for (Object local : sessions.values()) {
-      Object transaction = Reflection.read(local, "transaction");
+      Object transaction = PrivateMember.H2_TRANSACTION.get(local);
       if (transaction != null) {
-        long flag = (long) Reflection.get(transaction, "composeState", 0, 0L, true);
-        Object state = Objects.requireNonNull(Reflection.read(transaction, "statusAndLogId"));
+        long flag =
+            (long)
+                Objects.requireNonNull(
+                    PrivateMember.H2_COMPOSE_STATE.call(transaction, 0, 0L, true));
+        Object state = PrivateMember.H2_TRANSACTION_STATE.require(transaction);
         ((AtomicLong) state).updateAndGet(bits -> bits & ~flag);
       }
     }
@@ -235,14 +239,14 @@ public final class H2Engine implements Engine {
   @Override
   public void afterStatement(Session session, @Nullable Sql sql) {
     Object local = local(session);
-    int lockMillis = (int) Reflection.get(local, "getLockTimeout");
+    int lockMillis = (int) DriverCalls.get(local, "getLockTimeout");
     if (lockMillis >= 0) {
       session.lockTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(lockMillis);
     }
-    int queryMillis = (int) Reflection.get(local, "getQueryTimeout");
+    int queryMillis = (int) DriverCalls.get(local, "getQueryTimeout");
     if (queryMillis > 0) {
       session.queryTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(queryMillis);
-      Reflection.call(local, "setQueryTimeout", 0);
+      DriverCalls.call(local, "setQueryTimeout", 0);
     }
   }
 
@@ -290,14 +294,14 @@ public final class H2Engine implements Engine {
   }
 
   private boolean runs(Session session, String transactionId) {
-    Object transaction = Reflection.read(local(session), "transaction");
+    Object transaction = PrivateMember.H2_TRANSACTION.get(local(session));
     return transaction != null
-        && Reflection.get(transaction, "getId").toString().equals(transactionId);
+        && DriverCalls.get(transaction, "getId").toString().equals(transactionId);
   }
 
   @Override
   public void cancel(Session session) {
-    Reflection.call(local(session), "cancel");
+    DriverCalls.call(local(session), "cancel");
   }
 
   @Override
@@ -319,7 +323,7 @@ public final class H2Engine implements Engine {
           case LOCK_TIMEOUT -> LOCK_TIMEOUT;
           case QUERY_TIMEOUT -> 57014;
         };
-    Class<?> errors = Reflection.load(database, "org.h2.message.DbException");
+    Class<?> errors = DriverCalls.load(database, "org.h2.message.DbException");
     try {
       return (SQLException)
           errors.getMethod("getJdbcSQLException", int.class, String.class).invoke(null, code, "");

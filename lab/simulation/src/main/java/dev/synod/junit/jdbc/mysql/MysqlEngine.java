@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc.mysql;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Engine;
@@ -356,8 +356,8 @@ public final class MysqlEngine implements Engine {
   }
 
   private SQLException connectorJ(String name, @Nullable Object... values) {
-    Class<?> type = Reflection.load(control.connection(), "com.mysql.cj.jdbc.exceptions." + name);
-    return (SQLException) Reflection.create(type, values);
+    Class<?> type = DriverCalls.load(control.connection(), "com.mysql.cj.jdbc.exceptions." + name);
+    return (SQLException) DriverCalls.create(type, values);
   }
 
   /** Rejects a start that a MySQL or MariaDB server would replace with another. */

@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc.postgres;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Engine;
@@ -305,8 +305,8 @@ public final class PostgresEngine implements Engine {
       if (!INSUFFICIENT_PRIVILEGE.equals(otherRole.getSQLState())) {
         throw otherRole;
       }
-      Class<?> driver = Reflection.load(control.connection(), "org.postgresql.PGConnection");
-      Reflection.call(session.real().unwrap(driver), "cancelQuery");
+      Class<?> driver = DriverCalls.load(control.connection(), "org.postgresql.PGConnection");
+      DriverCalls.call(session.real().unwrap(driver), "cancelQuery");
     }
   }
 
@@ -333,20 +333,20 @@ public final class PostgresEngine implements Engine {
   }
 
   private SQLException exception(String message, String state) {
-    Class<?> type = Reflection.load(control.connection(), "org.postgresql.util.PSQLException");
-    Class<?> states = Reflection.load(control.connection(), "org.postgresql.util.PSQLState");
-    Object any = Reflection.get(states, "valueOf", "CONNECTION_FAILURE");
+    Class<?> type = DriverCalls.load(control.connection(), "org.postgresql.util.PSQLException");
+    Class<?> states = DriverCalls.load(control.connection(), "org.postgresql.util.PSQLState");
+    Object any = DriverCalls.get(states, "valueOf", "CONNECTION_FAILURE");
     for (Object known : states.getEnumConstants()) {
-      if (Reflection.get(known, "getState").equals(state)) {
+      if (DriverCalls.get(known, "getState").equals(state)) {
         any = known;
       }
     }
-    if (Reflection.get(any, "getState").equals(state)) {
-      return (SQLException) Reflection.create(type, message, any);
+    if (DriverCalls.get(any, "getState").equals(state)) {
+      return (SQLException) DriverCalls.create(type, message, any);
     }
     // The driver has no constant for this state, and gets it from the server's error fields.
-    Class<?> fields = Reflection.load(any, "org.postgresql.util.ServerErrorMessage");
+    Class<?> fields = DriverCalls.load(any, "org.postgresql.util.ServerErrorMessage");
     String error = "SERROR\0C" + state + "\0M" + message.replace("ERROR: ", "") + "\0";
-    return (SQLException) Reflection.create(type, Reflection.create(fields, error));
+    return (SQLException) DriverCalls.create(type, DriverCalls.create(fields, error));
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc.server;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
+import dev.synod.junit.reflect.PrivateMember;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -60,39 +61,43 @@ public final class Hikari {
 
   /** Whether this is a pool that does not undo a setter, since it has no value of its own. */
   public static boolean keeps(DataSource source, String setter) {
-    return is(source) && Reflection.call(source, setter.replaceFirst("set", "get")) == null;
+    return is(source) && DriverCalls.call(source, setter.replaceFirst("set", "get")) == null;
   }
 
   /** Returns a pool with the same settings that has not started, and reports to nobody. */
   static DataSource copy(DataSource pool) {
-    DataSource copy = (DataSource) Reflection.create(Objects.requireNonNull(type(pool)));
-    Reflection.call(pool, "copyStateTo", copy);
-    Reflection.write(copy, "metricsTrackerFactory", null);
-    Reflection.write(copy, "metricRegistry", null);
-    Reflection.write(copy, "healthCheckRegistry", null);
-    Reflection.call(copy, "setPoolName", "synod-simulation");
-    Reflection.call(copy, "setRegisterMbeans", false);
-    Reflection.call(copy, "setLeakDetectionThreshold", 0L);
-    Reflection.call(copy, "setMinimumIdle", 0);
+    DataSource copy = (DataSource) DriverCalls.create(Objects.requireNonNull(type(pool)));
+    DriverCalls.call(pool, "copyStateTo", copy);
+    PrivateMember.HIKARI_TRACKERS.set(copy, null);
+    PrivateMember.HIKARI_METRICS.set(copy, null);
+    PrivateMember.HIKARI_HEALTH_CHECKS.set(copy, null);
+    DriverCalls.call(copy, "setPoolName", "synod-simulation");
+    DriverCalls.call(copy, "setRegisterMbeans", false);
+    DriverCalls.call(copy, "setLeakDetectionThreshold", 0L);
+    DriverCalls.call(copy, "setMinimumIdle", 0);
     ThreadFactory factory =
-        switch (Reflection.call(pool, "getThreadFactory")) {
+        switch (DriverCalls.call(pool, "getThreadFactory")) {
           case Threads ofCopy -> ofCopy.factory();
           case ThreadFactory configured -> configured;
           case null, default -> Thread.ofPlatform().name("synod-hikari").daemon().factory();
         };
-    Reflection.call(copy, "setThreadFactory", new Threads(factory, new ConcurrentLinkedQueue<>()));
+    DriverCalls.call(copy, "setThreadFactory", new Threads(factory, new ConcurrentLinkedQueue<>()));
     return copy;
   }
 
   /** Returns such a copy that gets its connections elsewhere. */
   public static DataSource redirect(DataSource pool, DataSource connections) {
     DataSource copy = copy(pool);
-    for (String field :
+    for (PrivateMember field :
         List.of(
-            "jdbcUrl", "driverClassName", "dataSourceClassName", "dataSourceJndiName", "catalog")) {
-      Reflection.write(copy, field, null);
+            PrivateMember.HIKARI_URL,
+            PrivateMember.HIKARI_DRIVER,
+            PrivateMember.HIKARI_SOURCE_CLASS,
+            PrivateMember.HIKARI_JNDI_NAME,
+            PrivateMember.HIKARI_CATALOG)) {
+      field.set(copy, null);
     }
-    Reflection.call(copy, "setDataSource", connections);
+    DriverCalls.call(copy, "setDataSource", connections);
     return copy;
   }
 
@@ -101,9 +106,9 @@ public final class Hikari {
    * closes evicted connections, and that thread may need the monitor, so it has to finish first.
    */
   public static void close(DataSource copy) {
-    Object pool = Reflection.call(copy, "getHikariPoolMXBean");
+    Object pool = DriverCalls.call(copy, "getHikariPoolMXBean");
     if (pool != null
-        && Reflection.read(pool, "closeConnectionExecutor") instanceof ThreadPoolExecutor closer
+        && PrivateMember.HIKARI_CLOSER.get(pool) instanceof ThreadPoolExecutor closer
         && !closer.isShutdown()
         && closer.getPoolSize() > 0) {
       CountDownLatch idle = new CountDownLatch(1);
@@ -115,11 +120,11 @@ public final class Hikari {
       }
     }
     if (pool != null
-        && Reflection.get(pool, "getThreadsAwaitingConnection").equals(0)
-        && Reflection.call(copy, "getThreadFactory") instanceof Threads threads) {
+        && DriverCalls.get(pool, "getThreadsAwaitingConnection").equals(0)
+        && DriverCalls.call(copy, "getThreadFactory") instanceof Threads threads) {
       threads.wake();
     }
-    Reflection.call(copy, "close");
+    DriverCalls.call(copy, "close");
   }
 
   /** Returns the running pool of a DataSource or of one that it wraps, if there is one. */
@@ -127,18 +132,18 @@ public final class Hikari {
     return Login.layers(source).stream()
         .filter(Hikari::is)
         .findFirst()
-        .map(pool -> Reflection.call(pool, "getHikariPoolMXBean"))
+        .map(pool -> DriverCalls.call(pool, "getHikariPoolMXBean"))
         .orElse(null);
   }
 
   public static int idleConnections(DataSource source) {
     Object pool = running(source);
-    return pool == null ? 0 : (int) Reflection.get(pool, "getIdleConnections");
+    return pool == null ? 0 : (int) DriverCalls.get(pool, "getIdleConnections");
   }
 
   public static void closeIdleConnections(DataSource source) {
     Optional.ofNullable(running(source))
-        .ifPresent(pool -> Reflection.call(pool, "softEvictConnections"));
+        .ifPresent(pool -> DriverCalls.call(pool, "softEvictConnections"));
   }
 
   /** Keeps a pool from opening connections in advance, until the result runs. */
@@ -147,9 +152,9 @@ public final class Hikari {
     if (pool == null) {
       return () -> {};
     }
-    Object settings = Objects.requireNonNull(Reflection.read(pool, "config"));
-    Object minimum = Reflection.get(settings, "getMinimumIdle");
-    Reflection.call(settings, "setMinimumIdle", 0);
-    return () -> Reflection.call(settings, "setMinimumIdle", minimum);
+    Object settings = PrivateMember.HIKARI_CONFIG.require(pool);
+    Object minimum = DriverCalls.get(settings, "getMinimumIdle");
+    DriverCalls.call(settings, "setMinimumIdle", 0);
+    return () -> DriverCalls.call(settings, "setMinimumIdle", minimum);
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc.server;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
+import dev.synod.junit.reflect.ObjectField;
 import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +91,7 @@ public final class Login {
                   ? "com.mysql.cj.jdbc.Driver"
                   : "org.mariadb.jdbc.Driver";
         };
-    this.driver = (Driver) Reflection.create(Reflection.load(connection, type));
+    this.driver = (Driver) DriverCalls.create(DriverCalls.load(connection, type));
     properties.put("user", user);
     layers(source).forEach(layer -> addProperties(layer, properties));
     this.rights = product == Product.POSTGRESQL ? rights(sample) : Rights.ALL;
@@ -148,12 +149,12 @@ public final class Login {
 
   /** Returns a DataSource whose {@code getConnection} calls {@link #connect}. */
   public DataSource source(String name) {
-    return Reflection.proxy(
+    return DriverCalls.proxy(
         DataSource.class,
         (proxy, method, values) ->
             switch (method.getName()) {
               case "getConnection" -> connect(name);
-              case "equals" -> Reflection.isSame(proxy, values[0]);
+              case "equals" -> DriverCalls.isSame(proxy, values[0]);
               case "hashCode" -> System.identityHashCode(proxy);
               default -> throw new UnsupportedOperationException(method.getName());
             });
@@ -167,7 +168,7 @@ public final class Login {
       layer =
           Proxy.isProxyClass(layer.getClass())
               ? Proxy.getInvocationHandler(layer)
-              : Reflection.values(layer).stream()
+              : ObjectField.references(ObjectField.of(layer)).stream()
                   .filter(DataSource.class::isInstance)
                   .findFirst()
                   .orElse(null);
@@ -177,17 +178,17 @@ public final class Login {
 
   private static void addProperties(Object layer, Properties properties) {
     // Tomcat's pool answers with a placeholder when it is asked for the password itself.
-    Object bean = Objects.requireNonNullElse(Reflection.property(layer, "poolProperties"), layer);
-    if (Reflection.property(bean, "password") instanceof String password) {
+    Object bean = Objects.requireNonNullElse(DriverCalls.property(layer, "poolProperties"), layer);
+    if (DriverCalls.property(bean, "password") instanceof String password) {
       properties.putIfAbsent("password", password);
     }
     for (String name : List.of("dataSource", "connection", "connect", "db")) {
-      if (Reflection.property(bean, name + "Properties") instanceof Properties more) {
+      if (DriverCalls.property(bean, name + "Properties") instanceof Properties more) {
         more.forEach((key, value) -> properties.putIfAbsent(key, value.toString()));
       }
     }
     for (String name : List.of("url", "jdbcUrl")) {
-      Matcher password = PASSWORD.matcher(String.valueOf(Reflection.property(bean, name)));
+      Matcher password = PASSWORD.matcher(String.valueOf(DriverCalls.property(bean, name)));
       if (password.find()) {
         properties.putIfAbsent("password", password.group(1));
       }

@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc.server;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.run.RunThreads;
 import java.sql.Connection;
@@ -58,8 +58,8 @@ public final class Source {
       this.poolSize = UNLIMITED;
       this.poolTimeoutNanos = Session.NO_TIMEOUT;
     } else {
-      int size = (int) Reflection.get(target, "getMaximumPoolSize");
-      long millis = (long) Reflection.get(target, "getConnectionTimeout");
+      int size = (int) DriverCalls.get(target, "getMaximumPoolSize");
+      long millis = (long) DriverCalls.get(target, "getConnectionTimeout");
       this.poolSize = size < 1 ? HIKARI_DEFAULT_SIZE : size;
       this.poolTimeoutNanos =
           millis == Integer.MAX_VALUE ? Session.NO_TIMEOUT : TimeUnit.MILLISECONDS.toNanos(millis);
@@ -69,8 +69,8 @@ public final class Source {
 
   private static DataSource unlimitedCopy(DataSource pool) {
     DataSource copy = Hikari.copy(pool);
-    Reflection.call(copy, "setMaximumPoolSize", UNLIMITED);
-    Reflection.call(copy, "setConnectionTimeout", Worker.limitNanos() / 1_000_000);
+    DriverCalls.call(copy, "setMaximumPoolSize", UNLIMITED);
+    DriverCalls.call(copy, "setConnectionTimeout", Worker.limitNanos() / 1_000_000);
     return copy;
   }
 
@@ -142,7 +142,7 @@ public final class Source {
   public void close(Opened opened, boolean reusable) throws SQLException {
     if (copy != null) {
       opened.connection().close();
-      Reflection.call(copy, "evictConnection", opened.borrowed());
+      DriverCalls.call(copy, "evictConnection", opened.borrowed());
     } else if (reusable) {
       opened.connection().close();
     } else {
@@ -167,7 +167,7 @@ public final class Source {
       reason = reason.getCause();
     }
     String place =
-        copy != null && Reflection.call(copy, "getJdbcUrl") instanceof String url
+        copy != null && DriverCalls.call(copy, "getJdbcUrl") instanceof String url
             ? url.replaceFirst("//[^/]*@", "//").replaceFirst("[?;(].*", "")
             : "the database";
     return new UncontrolledException("Could not connect to " + place, reason);

@@ -1,6 +1,6 @@
 package dev.synod.junit.jdbc.statement;
 
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.jdbc.driver.DriverCalls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +35,7 @@ public final class Parameters {
     void applyTo(Statement statement) throws SQLException {
       @Nullable Object[] sent = values.clone();
       sent[1] = stream == null ? sent[1] : stream.get();
-      Reflection.invoke(statement, method, sent);
+      DriverCalls.invoke(statement, method, sent);
     }
   }
 

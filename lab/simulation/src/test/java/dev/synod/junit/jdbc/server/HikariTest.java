@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.UtilityElf;
-import dev.synod.junit.jdbc.driver.Reflection;
+import dev.synod.junit.reflect.PrivateMember;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -33,7 +33,7 @@ class HikariTest {
   void theShutdownBeginsAfterTheEvictedConnectionsAreClosed() throws Exception {
     HikariDataSource copy = runningCopy();
     ExecutorService closer =
-        (ExecutorService) Reflection.read(copy.getHikariPoolMXBean(), "closeConnectionExecutor");
+        (ExecutorService) PrivateMember.HIKARI_CLOSER.get(copy.getHikariPoolMXBean());
     Thread test = Thread.currentThread();
     Future<Boolean> shutDown =
         closer.submit(() -> {

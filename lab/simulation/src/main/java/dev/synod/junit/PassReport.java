@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     without faults, and how many database deadlocks the code caught in such runs
  * @param memory which races in memory the test could not find
  * @param compared null unless the test calls {@code assertSerializable}
+ * @param caveatKinds the kinds of the caveats that have a specific one, by their texts
  */
 @Internal
 public record PassReport(
@@ -30,7 +31,8 @@ public record PassReport(
     List<String> threads,
     Map<String, Integer> exceptions,
     Memory memory,
-    @Nullable Compared compared) {
+    @Nullable Compared compared,
+    Map<String, Caveat.Kind> caveatKinds) {
 
   /** The limit on finding races in memory that applies to a test. */
   @Internal
@@ -50,6 +52,24 @@ public record PassReport(
   public PassReport {
     threads = List.copyOf(threads);
     exceptions = Collections.unmodifiableMap(new TreeMap<>(exceptions));
+    caveatKinds = Map.copyOf(caveatKinds);
+  }
+
+  /** Creates a report whose caveats have no specific kind. */
+  public PassReport(
+      Coverage coverage,
+      List<String> threads,
+      Map<String, Integer> exceptions,
+      Memory memory,
+      @Nullable Compared compared) {
+    this(coverage, threads, exceptions, memory, compared, Map.of());
+  }
+
+  /** Returns the caveats of the coverage with their kinds. */
+  public List<Caveat> caveats() {
+    return coverage.caveats().stream()
+        .map(text -> new Caveat(caveatKinds.getOrDefault(text, Caveat.Kind.OTHER), text))
+        .toList();
   }
 
   /** Returns a copy with other caveats. */
@@ -63,11 +83,11 @@ public record PassReport(
             coverage.succeeded(),
             coverage.faults(),
             caveats);
-    return new PassReport(changed, threads, exceptions, memory, compared);
+    return new PassReport(changed, threads, exceptions, memory, compared, caveatKinds);
   }
 
-  PassReport with(@Nullable Compared comparison) {
-    return new PassReport(coverage, threads, exceptions, memory, comparison);
+  PassReport with(@Nullable Compared comparison, Map<String, Caveat.Kind> kinds) {
+    return new PassReport(coverage, threads, exceptions, memory, comparison, kinds);
   }
 
   /** Returns the summary that a passing test prints. */

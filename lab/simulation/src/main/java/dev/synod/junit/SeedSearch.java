@@ -25,8 +25,10 @@ import dev.synod.junit.sweep.Sweep;
 import dev.synod.junit.trace.SwitchPath;
 import dev.synod.junit.trace.Trace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -75,6 +77,7 @@ final class SeedSearch {
   private final SerialCheck serial;
   private final @Nullable BooleanSupplier timeIsUp;
   private final Doubts doubts = new Doubts();
+  private final Map<String, Caveat.Kind> caveatKinds = new HashMap<>();
   private Tally tally = new Tally();
   private int passedSeeds;
 
@@ -130,7 +133,7 @@ final class SeedSearch {
     List<String> caveats = new ArrayList<>(passed.coverage().caveats());
     Compared compared = serial.summary(doubts.evidence(this::traceOf), complete, caveats);
     caveats.addAll(compared == null ? tally.caveatsWithoutComparison() : List.of());
-    return passed.with(compared).withCaveats(caveats);
+    return passed.with(compared, caveatKinds).withCaveats(caveats);
   }
 
   private Trace traceOf(long seed, SeedRun run) {
@@ -149,7 +152,7 @@ final class SeedSearch {
     SeedRun cold = run(1, random(1), new Trace(scope.own()));
     SeedRun warm = scope.needsWarmUp() ? run(1, random(1), null) : cold;
     SeedRun first = cold.failure() != null && warm.failure() != null ? cold : warm;
-    OrderSearch orders = new OrderSearch(this::passing, this::untried);
+    OrderSearch orders = new OrderSearch(this::passing, this::untried, this::beyondRunLimit);
     for (long seed = 1; seed <= seeds; seed++) {
       long number = seed;
       SeedRun run = seed == 1 && first.failure() != null ? first : run(seed, random(seed), null);
@@ -215,8 +218,14 @@ final class SeedSearch {
     scope.caveatUnless(false, sentence);
   }
 
+  private void beyondRunLimit(String sentence) {
+    caveatKinds.put(sentence, Caveat.Kind.RUN_LIMIT);
+    untried(sentence);
+  }
+
   private OptionalInt sweep(Sweep sweep, int seeds) {
-    return sweep.tryAll((long) seeds * OrderSearch.RUNS_PER_SEED, this::passing, this::untried);
+    return sweep.tryAll(
+        (long) seeds * OrderSearch.RUNS_PER_SEED, this::passing, this::beyondRunLimit);
   }
 
   private RunSummary passing(long seed, Decider decider) {

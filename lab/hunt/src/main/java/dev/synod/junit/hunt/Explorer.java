@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt;
 
+import dev.synod.junit.Caveat;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
@@ -179,8 +180,10 @@ final class Explorer {
 
   private List<String> caveats(Script script, PassReport passed) {
     // The simulation's figures differ for each trial, and a hunt has no seeds to raise.
-    List<String> caveats = new ArrayList<>(passed.coverage().caveats());
-    if (caveats.removeIf(each -> each.endsWith(" per seed)"))) {
+    List<Caveat> typed = new ArrayList<>(passed.caveats());
+    boolean limited = typed.removeIf(each -> each.kind() == Caveat.Kind.RUN_LIMIT);
+    List<String> caveats = new ArrayList<>(typed.stream().map(Caveat::text).toList());
+    if (limited) {
       caveats.add(
           script.faults().isEmpty()
               ? "some interleavings of the calls, because there are too many to try all"

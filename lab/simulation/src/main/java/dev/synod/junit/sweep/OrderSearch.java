@@ -32,6 +32,7 @@ public final class OrderSearch {
 
   private final BiFunction<Long, Decider, RunSummary> test;
   private final Consumer<String> caveats;
+  private final Consumer<String> runLimitCaveats;
 
   /** The orders that seeds have produced without faults or delays. */
   private final Set<Long> drawn = new HashSet<>();
@@ -45,8 +46,17 @@ public final class OrderSearch {
    * @param test runs a seed, and throws if it fails
    */
   public OrderSearch(BiFunction<Long, Decider, RunSummary> test, Consumer<String> caveats) {
+    this(test, caveats, caveats);
+  }
+
+  /** Creates a search that reports separately if it needs more runs than it may make. */
+  public OrderSearch(
+      BiFunction<Long, Decider, RunSummary> test,
+      Consumer<String> caveats,
+      Consumer<String> runLimitCaveats) {
     this.test = test;
     this.caveats = caveats;
+    this.runLimitCaveats = runLimitCaveats;
   }
 
   /** Takes note of the run of a random seed. */
@@ -115,12 +125,13 @@ public final class OrderSearch {
   }
 
   private OptionalInt tooMany(long limit) {
-    return incomplete(
+    runLimitCaveats.accept(
         String.format(
             Locale.ROOT,
-            "that would take more than about %,d runs (%d per seed)",
+            "all interleavings, because that would take more than about %,d runs (%d per seed)",
             limit,
             RUNS_PER_SEED));
+    return OptionalInt.empty();
   }
 
   private OptionalInt incomplete(String reason) {

@@ -2,26 +2,20 @@ package dev.synod.junit.serial;
 
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.outcome.Difference;
-import dev.synod.junit.outcome.Effect;
 import dev.synod.junit.outcome.Matching;
-import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Reply;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
-/** Looks for a serial order that equals a run, and otherwise rates the difference. */
+/**
+ * Looks for a serial order that equals a run, and otherwise rates the difference. {@link Excuses}
+ * may then lower the rating.
+ */
 final class Judge {
-
-  private static final Pattern DEAD_LETTERS =
-      Pattern.compile("(?i)(^|[^a-z])(dlt|dlq|dlx|dead.?letters?)($|[^a-z])");
 
   private final Observation run;
   private final Function<List<String>, References.Reference> references;
@@ -50,46 +44,23 @@ final class Judge {
       Deviation ofResponses = new ResponseRules(run, candidates).rate();
       found = Optional.of(ofResponses.isViolation() ? ofResponses : orDeadlock(ofResponses));
     } else {
-      found = Optional.of(doubtAboutData().map(this::orDeadlock).orElseGet(this::violationOfData));
+      found = Optional.of(violationOfData());
     }
     return found
-        .map(this::unlessOfEngine)
-        .map(this::unlessUnordered)
+        .map(new Excuses(this, run, candidates)::apply)
         .<Verdict>map(Verdict.Deviates::new)
         .orElseGet(Verdict.Serial::new);
   }
 
-  /** A run in which H2 has broken what the application declares may be impossible elsewhere. */
-  private Deviation unlessOfEngine(Deviation found) {
-    Optional<String> orphaned =
-        Orphans.table(run.outcome(), candidates.stream().map(Candidate::outcome).toList());
-    if (orphaned.isPresent()) {
-      List<Difference> orphansFirst =
-          nearest().differences().stream()
-              .sorted(Comparator.comparing(each -> !each.subject().equals(orphaned.get())))
-              .toList();
-      return nearest().as(Symptom.ORPHAN, orphaned.get(), orphansFirst);
-    }
-    boolean ofLocks = found.symptom() == Symptom.DEADLOCK || found.symptom() == Symptom.ERROR;
-    return run.wasWeaklyIsolated() && !ofLocks ? found.as(Symptom.WEAK_ISOLATION) : found;
-  }
-
-  /** Work that takes no turn may explain a difference, so the code is not the one to be blamed. */
-  private Deviation unlessUnordered(Deviation found) {
-    boolean unordered =
-        run.hadUnorderedWork()
-            || candidates.stream().anyMatch(each -> each.sample().hadUnorderedWork());
-    return unordered && found.isViolation() && found.symptom() != Symptom.DEADLOCK
-        ? found.as(Symptom.UNORDERED_WORK)
-        : found;
-  }
-
-  /** Whether it left nothing shows in the comparison with an order that leaves it out. */
-  private boolean mayBeAbsent(ObservedOperation operation) {
+  /**
+   * Returns whether a serial order may omit a request, because it met a fault or lost a conflict.
+   */
+  boolean mayBeAbsent(ObservedOperation operation) {
     return operation.metFault() || (operation.wasDeclined() && run.wasDisturbed(operation));
   }
 
-  private List<Candidate> compareUntilEqual(List<List<String>> orders) {
+  /** Compares the run with each order that the test can perform, up to the first equal one. */
+  List<Candidate> compareUntilEqual(List<List<String>> orders) {
     List<Candidate> compared = new ArrayList<>();
     for (List<String> order : orders) {
       References.Reference reference = references.apply(order);
@@ -112,11 +83,15 @@ final class Judge {
         .anyMatch(each -> each.kind() == Difference.Kind.UNDECIDED);
   }
 
-  private Deviation orDeadlock(Deviation doubt) {
+  /** Replaces a question with the violation that a deadlock reached a caller, if one did. */
+  Deviation orDeadlock(Deviation doubt) {
     return deadlock(candidates.getFirst()).orElse(doubt);
   }
 
-  /** Either request can be the victim, so the subject does not name it. */
+  /**
+   * Reports a deadlock that reached a caller. The subject names no request, because either can be
+   * the victim.
+   */
   private Optional<Deviation> deadlock(Candidate nearest) {
     return run.operations().stream()
         .filter(each -> each.deadlocked && !each.metFault())
@@ -150,7 +125,10 @@ final class Judge {
     return Optional.empty();
   }
 
-  /** A read leaves nothing in any case, so its rejection is all that shows a half-done write. */
+  /**
+   * Returns whether a request only reads, and succeeds in every order. The rejection of such a
+   * request is the only sign that it saw a half-done write.
+   */
   private boolean isSuccessfulRead(String name) {
     List<Candidate> with = candidates.stream().filter(each -> each.order().contains(name)).toList();
     return !with.isEmpty()
@@ -207,105 +185,6 @@ final class Judge {
         .filter(nearest -> !nearest.ofData().isEmpty() && !isUndecided(without));
   }
 
-  private Optional<Deviation> doubtAboutData() {
-    Optional<Deviation> doubt = silentRefusal().or(this::deadLetter).or(this::onlyLabels);
-    return run.hasFailures() ? doubt.or(this::onlyMail).or(this::pending) : doubt;
-  }
-
-  /** A result such as a status "BUSY" is a refusal, but only its novelty shows that. */
-  private Optional<Deviation> silentRefusal() {
-    Predicate<ObservedOperation> novel =
-        each ->
-            each.succeeded()
-                && !mayBeAbsent(each)
-                && run.wasDisturbed(each)
-                && candidates.stream()
-                    .filter(other -> other.order().contains(each.name))
-                    .noneMatch(other -> other.ofResponse(each.name).isEmpty());
-    return run.operations().stream()
-        .filter(novel)
-        .filter(request ->
-            compareUntilEqual(Orders.candidates(run, this::mayBeAbsent, request::equals)).stream()
-                .anyMatch(without -> without.differences().isEmpty()))
-        .findFirst()
-        .map(request -> nearest().as(Symptom.NO_EFFECT, request.name, nearest().differences()));
-  }
-
-  private Optional<Deviation> onlyLabels() {
-    return candidates.stream()
-        .filter(each -> Labels.areAllThatDiffers(run.outcome(), each))
-        .min(Candidate.NEAREST)
-        .map(order -> order.as(Symptom.LABELS));
-  }
-
-  private Optional<Deviation> deadLetter() {
-    Predicate<Effect> dead =
-        each -> each.kind() == Effect.Kind.MESSAGE && DEAD_LETTERS.matcher(each.target()).find();
-    if (run.outcome().effects().stream().noneMatch(dead)) {
-      return Optional.empty();
-    }
-    Predicate<ObservedOperation> optional = each -> each.isMessage() || mayBeAbsent(each);
-    return equalApartFrom(dead, compareUntilEqual(Orders.candidates(run, optional, any -> false)))
-        .map(order -> order.as(Symptom.DEAD_LETTER));
-  }
-
-  /** A consumer can tell that a message is a duplicate, but not whether a mail went out. */
-  private Optional<Deviation> onlyMail() {
-    boolean onlyDuplicates =
-        Set.of(Fault.PAUSE, Fault.DUPLICATE_DELIVERY).containsAll(run.faults());
-    return onlyDuplicates
-        ? Optional.empty()
-        : equalApartFrom(effect -> effect.kind() == Effect.Kind.MAIL, candidates)
-            .map(order -> order.as(Symptom.MAIL));
-  }
-
-  private Optional<Candidate> equalApartFrom(Predicate<Effect> ignored, List<Candidate> orders) {
-    Function<Outcome, Outcome> rest =
-        all ->
-            new Outcome(
-                all.before(),
-                all.after(),
-                Map.of(),
-                all.effects().stream().filter(ignored.negate()).toList(),
-                all.numbers());
-    return orders.stream()
-        .filter(each -> !each.differences().isEmpty() && each.of(Difference.Part.ROW).isEmpty())
-        .filter(each ->
-            Matching.differences(
-                    rest.apply(run.outcome()),
-                    each.reference().outcomes().stream().map(rest).toList(),
-                    run.terms().exclusions())
-                .isEmpty())
-        .findFirst();
-  }
-
-  /**
-   * A mark does not excuse a repeated effect. Nor does it excuse a lost message if the listener of
-   * that message is what would have removed the mark.
-   */
-  private Optional<Deviation> pending() {
-    int longest = candidates.getFirst().order().size();
-    List<Candidate> whole = candidates.stream().filter(c -> c.order().size() == longest).toList();
-    Candidate nearest = whole.stream().min(Candidate.NEAREST).orElseThrow();
-    boolean marked =
-        Unfinished.isMarked(run.outcome(), whole.stream().map(Candidate::outcome).toList());
-    List<Effect> serial = nearest.outcome().effects();
-    List<Effect> observed = run.outcome().effects();
-    boolean repeated =
-        serial.stream()
-            .filter(each -> !each.repeatable() && each.kind() != Effect.Kind.MAIL)
-            .anyMatch(each -> countLike(each, observed) > countLike(each, serial));
-    boolean lost =
-        nearest.sample().hadAsyncWork() && !run.consumed().containsAll(nearest.sample().consumed());
-    return marked && !repeated && !lost
-        ? Optional.of(nearest.as(Symptom.PENDING))
-        : Optional.empty();
-  }
-
-  private static long countLike(Effect effect, List<Effect> effects) {
-    return effects.stream().filter(each -> each.target().equals(effect.target())).count();
-  }
-
   private Deviation violationOfData() {
     Candidate nearest = nearest();
     if (!run.attempts().isEmpty()) {
@@ -321,7 +200,8 @@ final class Judge {
     return nearest.as(nearest.of(Difference.Part.ROW).isEmpty() ? Symptom.EFFECTS : Symptom.ROWS);
   }
 
-  private Candidate nearest() {
+  /** Returns the order from which the run differs least. */
+  Candidate nearest() {
     return candidates.stream().min(Candidate.NEAREST).orElseThrow();
   }
 }

@@ -2,6 +2,8 @@ package dev.synod.junit.serial;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Difference;
+import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.search.Decider;
 import dev.synod.junit.serial.Script.Timing;
 import java.time.Instant;
@@ -120,6 +122,10 @@ public final class SerialCheck {
         }
       }
     }
+    // A job may run before or after a request, so overtaking a job can explain any difference.
+    if (!run.racedJobs() && isLasting(found, run, serial)) {
+      return verdict;
+    }
     boolean async = found.isViolation() && mayHaveOvertaken(run, seed);
     if (async || (found.isViolation() && run.racedJobs())) {
       Verdict overtaking = verdict(run, seed, Timing.OVERTAKING, true);
@@ -131,6 +137,26 @@ public final class SerialCheck {
       }
     }
     return verdict;
+  }
+
+  /**
+   * Returns whether a run has left wrong rows or an additional effect. Outcomes are read after all
+   * asynchronous work has ended, so eventual consistency explains neither. Rows that mark the work
+   * as pending or failed do not count. Nor do effects with other content, because a late listener
+   * rightly publishes newer values.
+   */
+  private static boolean isLasting(Deviation found, Observation run, List<Observation> serial) {
+    List<Outcome> outcomes = serial.stream().map(Observation::outcome).toList();
+    boolean wrongRows =
+        found.differences().stream().anyMatch(each -> each.part() == Difference.Part.ROW);
+    boolean moreEffects =
+        unrepeatableEffects(run.outcome()) > unrepeatableEffects(outcomes.getFirst());
+    return found.symptom().isWrongData()
+        && (moreEffects || (wrongRows && !Unfinished.isMarked(run.outcome(), outcomes)));
+  }
+
+  private static long unrepeatableEffects(Outcome outcome) {
+    return outcome.effects().stream().filter(each -> !each.repeatable()).count();
   }
 
   private boolean mayHaveOvertaken(Observation run, long seed) {

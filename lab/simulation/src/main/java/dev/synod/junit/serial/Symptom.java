@@ -1,6 +1,8 @@
 package dev.synod.junit.serial;
 
 import dev.synod.core.api.Internal;
+import java.util.List;
+import java.util.Locale;
 
 /** How a run differs from the serial orders. Earlier constants are more serious. */
 @Internal
@@ -114,8 +116,19 @@ public enum Symptom {
     return summary;
   }
 
-  /** Returns a sentence about why it may be harmless; empty for a violation. */
+  /**
+   * Returns a sentence about why it may be harmless, with the name of the rule; empty for a
+   * violation.
+   */
   public String doubt() {
-    return doubt;
+    String rule = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return doubt.isEmpty() ? "" : doubt + " (Rule: " + rule + ".)";
+  }
+
+  /**
+   * Returns whether this is a violation in which no serial order has the run's rows and effects.
+   */
+  boolean isWrongData() {
+    return List.of(ROWS, EFFECTS, REPEATED_REQUEST, PARTIAL_RESULT, MESSAGE).contains(this);
   }
 }

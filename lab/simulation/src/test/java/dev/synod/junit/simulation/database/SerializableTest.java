@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.synod.junit.Caveat;
 import dev.synod.junit.Comparison;
 import dev.synod.junit.HistoryRecorder.Action;
 import dev.synod.junit.PassReport;
@@ -292,6 +293,45 @@ class SerializableTest {
 
   @Integration
   @Test
+  void aRowOrAnEffectThatRemainsAfterTheAsynchronousWorkIsAViolation() {
+    assertThat(symptom(CALM, checksThenDefers(it -> it.book(5)))).isEqualTo(Symptom.ROWS);
+    Work charge = it -> done(() -> it.send(Effect.Kind.HTTP));
+    assertThat(symptom(CALM, checksThenDefers(charge))).isEqualTo(Symptom.EFFECTS);
+  }
+
+  /** Two requests that start asynchronous work unless such work has already closed the ticket. */
+  private static Body checksThenDefers(Work work) {
+    Work request =
+        it -> {
+          if (Jdbc.column(it.database(), "select status from ticket").contains("OPEN")) {
+            it.run().start("async", () -> done(() -> it.mark("PAID"), () -> work.on(it)));
+          }
+          return "accepted";
+        };
+    return race(STANDARD, request, request);
+  }
+
+  @Integration
+  @Test
+  void lateWorkThatMarksItsFailureOrPublishesNewerValuesIsAQuestion() {
+    String claim = "update account set version = 1 where id = 1 and version = 0";
+    String fail = "insert into attempt values ('FAILED')";
+    Work guarded =
+        it -> Jdbc.update(it.database(), claim) == 1 ? 0 : Jdbc.update(it.database(), fail);
+    Work publishing =
+        it -> {
+          it.add(1, 5);
+          it.run().start("async", () -> it.send(Effect.Kind.HTTP, "balance " + it.balance(1)));
+          return "done";
+        };
+
+    assertThat(doubts(CALM, checksThenDefers(guarded))).containsExactly(Symptom.BACKGROUND_WORK);
+    assertThat(passes(CALM, race(STANDARD, publishing, publishing)).toString())
+        .contains("(Rule: background-work.)");
+  }
+
+  @Integration
+  @Test
   void whatExpiresDuringAPauseIsNoViolation() {
     Body body =
         (run, ledger) -> {
@@ -343,22 +383,26 @@ class SerializableTest {
 
   @Integration
   @Test
-  void aMessageThatIsDeadLetteredAfterAFaultIsAQuestion() {
-    Body body =
-        (run, ledger) -> {
-          RunThreads threads = RunThreads.current();
-          Action listener =
-              () -> {
-                if (catchThrowable(() -> ledger.transfer(1, 2)) != null) {
-                  ledger.send(Effect.Kind.MESSAGE, "transfers.DLT");
-                }
-              };
-          Operations.of(threads)
-              .message("transfers", () -> run.start("listener", listener), () -> false);
-          run.assertSerializable(WITH_FAULTS);
-        };
+  void aDeadLetterAfterAFaultIsAQuestionUnlessItsListenerLeavesRows() {
+    assertThat(doubts(FAULTY, deadLettering(it -> done(() -> it.transfer(1, 2)))))
+        .containsExactly(Symptom.DEAD_LETTER);
+    assertThat(symptom(FAULTY, deadLettering(it -> done(it::transferInTwoSteps))))
+        .isEqualTo(Symptom.MESSAGE);
+  }
 
-    assertThat(doubts(FAULTY, body)).containsExactly(Symptom.DEAD_LETTER);
+  private static Body deadLettering(Work work) {
+    return (run, ledger) -> {
+      RunThreads threads = RunThreads.current();
+      Action listener =
+          () -> {
+            if (catchThrowable(() -> work.on(ledger)) != null) {
+              ledger.send(Effect.Kind.MESSAGE, "transfers.DLT");
+            }
+          };
+      Operations.of(threads)
+          .message("transfers", () -> run.start("listener", listener), () -> false);
+      run.assertSerializable(WITH_FAULTS);
+    };
   }
 
   @Integration
@@ -492,5 +536,16 @@ class SerializableTest {
     assertThatThrownBy(() -> passes(CALM.unattended(() -> false), LOST_UPDATE))
         .hasCauseInstanceOf(Violation.class)
         .hasMessageNotContaining("full trace:");
+  }
+
+  @Integration
+  @Test
+  void aSearchThatReachesItsLimitOfRunsHasACaveatOfThatKind() {
+    Work slow = it -> done(it::transferInTwoSteps, it::transferInTwoSteps, it::transferInTwoSteps);
+    Body body = race(STANDARD.ignoring("acount"), slow, slow);
+
+    assertThat(passes(Simulation.seeds(1).withFaults(), body).caveats())
+        .anyMatch(each -> each.kind() == Caveat.Kind.RUN_LIMIT)
+        .allMatch(each -> (each.kind() == Caveat.Kind.OTHER) == each.text().contains("acount"));
   }
 }

@@ -28,6 +28,8 @@ class RedactionTest {
           set reset_key=null,pin=1234                        | set reset_key=null,pin=***
           set data='{"apiKey":"k-1","n":2}'                  | set data='{"apiKey":***,"n":2}'
           insert into u (a,token,b) values (f(1,2),'x,)',3)  | insert into u (a,token,b) values (f(1,2),***,3)
+          before insert into u (a,salt) values (1,'x'),(2,'y,z | before insert into u (a,salt) values (1,***),(2,***
+          set sms_code='123456',sort_key='a'                 | set sms_code=***,sort_key='a'
           → '$2a$04$abcdefghijklmnopqrstuv', 7               | → '***', 7
           Authorization Bearer abcdefgh12345                 | Authorization Bearer ***
           eyJhbGciOiJIUzI1NiJ9.eyJzdWIi…                     | ***…

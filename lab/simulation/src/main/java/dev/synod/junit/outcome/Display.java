@@ -6,37 +6,22 @@ import dev.synod.junit.outcome.Difference.Column;
 import dev.synod.junit.outcome.Difference.Kind;
 import dev.synod.junit.outcome.Difference.Part;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Turns the gaps between two outcomes into differences that are short and contain no secret. */
 final class Display {
 
-  private static final String HIDDEN = "<hidden>";
   private static final int LONGEST_TEXT = 80;
   private static final int CONTEXT_LENGTH = 20;
   private static final int MOST_COLUMNS = 8;
   private static final int SHORTEST_SECRET = 4;
 
-  /** A secret in a URL, a header or a sentence, after the word that announces it. */
-  private static final Pattern ANNOUNCED =
-      Pattern.compile(
-          "(?i)((?:passw(?:or)?d|secret|token|key|code|\\bpin|\\botp|signature)"
-              + "(?:\"?\\s*[:=]\\s*|\\s+is:?\\s+|\\s+(?=\\d))|\\bbearer\\s+|\\bbasic\\s+|://(?=[^/\\s]*@))"
-              + "[^\\s&<@]+");
-
-  private static final Pattern OPAQUE =
-      Pattern.compile(Shapes.JWT.pattern() + "|" + Shapes.SALTED_HASH.pattern());
-  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{20,}=+");
-
   private final Facts facts;
-  private final List<String> secrets = new ArrayList<>();
+  private final Redactor redactor = new Redactor();
   private final Map<String, Boolean> secretColumns = new HashMap<>();
   private boolean collected;
 
@@ -44,8 +29,8 @@ final class Display {
     this.facts = facts;
   }
 
-  /** Returns the secrets in a text, the longest first, because one may contain another. */
-  private List<String> secretsIn(String text) {
+  /** Hides the secrets in a text. Those of the outcomes are collected on first use. */
+  private String mask(String text) {
     if (!collected) {
       collected = true;
       for (Facts.Group group : facts.groups) {
@@ -54,10 +39,7 @@ final class Display {
       }
       facts.serial.all().values().forEach(this::collect);
     }
-    return secrets.stream()
-        .filter(text::contains)
-        .sorted(Comparator.comparingInt(String::length).reversed())
-        .toList();
+    return redactor.maskValue(text);
   }
 
   /** The value of a secret column is also hidden where it recurs, as in the text of a mail. */
@@ -88,7 +70,7 @@ final class Display {
 
   private void collect(Value value) {
     if (canBeSecret(value) && raw(value).length() >= SHORTEST_SECRET) {
-      secrets.add(raw(value));
+      redactor.learn(raw(value));
     }
   }
 
@@ -124,7 +106,7 @@ final class Display {
                 name
                     + "="
                     + (isSecret(Unifier.part(node, name))
-                        ? HIDDEN
+                        ? Redactor.HIDDEN
                         : shorten(show(Unifier.part(node, name)), 0)))
             .collect(Collectors.joining(", "));
     return new Difference(Part.ROW, kind, table.qualifiedName(), row, columns(gap, node, key));
@@ -203,7 +185,7 @@ final class Display {
         if (isSecret(leaf)) {
           yield leaf.value().equals(leaf.place().old())
               ? "the old value"
-              : leaf.place().old() == null ? HIDDEN : "a new value";
+              : leaf.place().old() == null ? Redactor.HIDDEN : "a new value";
         }
         yield leaf.value() instanceof Value.Text text
             ? "'" + mask(text.value()) + "'"
@@ -223,26 +205,5 @@ final class Display {
       case Value.Items items -> "[...]";
       case Value.Fields fields -> "{...}";
     };
-  }
-
-  /** A UUID can be a token too, and its first digits suffice to tell rows apart. */
-  private String mask(String text) {
-    String masked = OPAQUE.matcher(text).replaceAll(HIDDEN);
-    for (String secret : secretsIn(masked)) {
-      masked = masked.replace(secret, HIDDEN);
-    }
-    masked = ANNOUNCED.matcher(masked).replaceAll("$1" + HIDDEN);
-    masked = Shapes.UUID.matcher(masked).replaceAll(uuid -> uuid.group().substring(0, 8) + "...");
-    masked = BASE64.matcher(masked).replaceAll(HIDDEN);
-    masked =
-        Shapes.WORD
-            .matcher(masked)
-            .replaceAll(
-                word -> isOpaque(word.group()) ? HIDDEN : Matcher.quoteReplacement(word.group()));
-    return masked.replaceAll("\\p{Cntrl}+", " ");
-  }
-
-  private static boolean isOpaque(String word) {
-    return word.length() >= 16 && Shapes.isToken(word);
   }
 }

@@ -44,7 +44,7 @@ public final class Literals {
       for (int at = 0; at < table.columns().size(); at++) {
         Rows.Column column = table.columns().get(at);
         // A hash or a signature of the time has no random part, but is generated.
-        if (column.generated() || Name.of(column.name()).isSecret()) {
+        if (column.generated() || SecretNames.mayBeComputed(Words.of(column.name()))) {
           continue;
         }
         for (List<Value> row : table.rows()) {

@@ -21,29 +21,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class MethodCall {
 
-  private static final Pattern QUERIES =
-      Pattern.compile(
-          "get|find|load|read|fetch|list|is|has|can|exists|contains|count|query|search|lookup"
-              + "|select|retrieve|check|validate|verify|matches|supports|ensure|require|assert"
-              + "|authenticate|authorize|calculate|compute|resolve|parse|encode|decode|generate"
-              + "|build|map|to|head|options");
-  private static final Pattern SENDS =
-      Pattern.compile("send|resend|publish|produce|emit|dispatch|notify|charge|pay|refund|ship");
-  private static final Pattern COMMANDS =
-      Pattern.compile(
-          SENDS
-              + "|enqueue|capture|transfer|debit|credit|withdraw|deposit|place|book|reserve|release"
-              + "|issue|submit|post|patch|create|insert|add|register|increase|decrease|deduct");
-  private static final Pattern REPEATABLE =
-      Pattern.compile(
-          "put|set|save|store|update|upsert|index|upload|mark|delete|remove|cancel|revoke|sync");
-  private static final Pattern BOOKKEEPING =
-      Pattern.compile(
-          "log|logger|logging|audit|metrics?|meter|tracer|tracing|telemetry|cache|evict|flush"
-              + "|mapper|validator|filter|interceptor");
-  private static final Pattern MESSAGING =
-      Pattern.compile("publish|publisher|producer?|emit|enqueue|kafka|rabbit|amqp|jms|sqs|sns");
-  private static final Pattern MAIL = Pattern.compile("e?mail(er)?|sms|notif(y|ier|ications?)");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
   private static final Pattern MAPPING =
       Pattern.compile(
@@ -74,7 +51,8 @@ public final class MethodCall {
   private static String action(Method method, @Nullable Object[] arguments) {
     for (Annotation annotation : method.getAnnotations()) {
       Matcher mapping = MAPPING.matcher(annotation.toString());
-      if (mapping.find() && !Words.of(method.getName()).beginsWith(QUERIES)) {
+      if (mapping.find()
+          && !Words.of(method.getName()).beginsWith(Vocabulary.QUERY_VERB.pattern())) {
         return mapping.group(mapping.group(1) == null ? 2 : 1);
       }
     }
@@ -104,7 +82,8 @@ public final class MethodCall {
   /** Returns whether the call only asks. */
   public boolean isQuery() {
     // Spring's JavaMailSender also builds the messages that it sends, without a connection.
-    return action.beginsWith(QUERIES) || method.getName().equals("createMimeMessage");
+    return action.beginsWith(Vocabulary.QUERY_VERB.pattern())
+        || method.getName().equals("createMimeMessage");
   }
 
   /** Returns whether the call takes or releases a lock. */
@@ -114,12 +93,16 @@ public final class MethodCall {
 
   /** Returns whether the call changes the other system in a way that matters to the outcome. */
   public boolean isCommand() {
-    if (isQuery() || coordinates() || ofType.has(BOOKKEEPING) || ofMethod.has(BOOKKEEPING)) {
+    if (isQuery()
+        || coordinates()
+        || ofType.has(Vocabulary.BOOKKEEPING.pattern())
+        || ofMethod.has(Vocabulary.BOOKKEEPING.pattern())) {
       return false;
     }
     return (method.getReturnType() == void.class && !takesCallback())
-        || action.beginsWith(COMMANDS)
-        || action.beginsWith(REPEATABLE);
+        || action.beginsWith(Vocabulary.SEND_VERB.pattern())
+        || action.beginsWith(Vocabulary.COMMAND_VERB.pattern())
+        || action.beginsWith(Vocabulary.REPEATABLE_VERB.pattern());
   }
 
   /** An executor or a transaction template only runs the application's own code. */
@@ -130,7 +113,7 @@ public final class MethodCall {
 
   /** Returns whether the call hands something over, so that its result only reports success. */
   public boolean sends() {
-    return isCommand() && action.beginsWith(SENDS);
+    return isCommand() && action.beginsWith(Vocabulary.SEND_VERB.pattern());
   }
 
   /**
@@ -159,16 +142,21 @@ public final class MethodCall {
     String key = key(values);
     Effect.Kind kind = kind();
     boolean repeatable =
-        key != null || kind == Effect.Kind.MESSAGE || action.beginsWith(REPEATABLE);
+        key != null
+            || kind == Effect.Kind.MESSAGE
+            || action.beginsWith(Vocabulary.REPEATABLE_VERB.pattern());
     Value payload = values.size() == 1 ? values.getFirst() : new Value.Items(values);
     return List.of(new Effect(kind, name(), key, repeatable, payload));
   }
 
   private Effect.Kind kind() {
-    if (ofType.has(MESSAGING) || ofMethod.beginsWith(MESSAGING)) {
+    if (ofType.has(Vocabulary.MESSAGING.pattern())
+        || ofMethod.beginsWith(Vocabulary.MESSAGING.pattern())) {
       return Effect.Kind.MESSAGE;
     }
-    return ofType.has(MAIL) || ofMethod.has(MAIL) ? Effect.Kind.MAIL : Effect.Kind.CALL;
+    return ofType.has(Vocabulary.MAIL.pattern()) || ofMethod.has(Vocabulary.MAIL.pattern())
+        ? Effect.Kind.MAIL
+        : Effect.Kind.CALL;
   }
 
   /** Looks for an idempotency key among the parameters and their fields. */

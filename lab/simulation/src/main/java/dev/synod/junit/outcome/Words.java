@@ -14,9 +14,7 @@ import java.util.regex.Pattern;
 public record Words(List<String> all) {
 
   private static final Pattern BOUNDARY =
-      Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
-  private static final Pattern LOCK =
-      Pattern.compile("(un|try|red)?lock(s|er|ing)?|leases?|mutex(es)?|semaphores?|acquire");
+      Pattern.compile("\\P{IsLatin}+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=[A-Z])(?=[A-Z][a-z])");
 
   /** Splits at punctuation, digits and changes of case. The words are in lower case. */
   public static Words of(String name) {
@@ -39,6 +37,6 @@ public record Words(List<String> all) {
 
   /** Returns whether the name is that of a lock, which coordinates requests but is no effect. */
   public boolean namesLock() {
-    return has(LOCK);
+    return has(Vocabulary.LOCK.pattern());
   }
 }

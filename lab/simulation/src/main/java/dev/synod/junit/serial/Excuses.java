@@ -5,6 +5,7 @@ import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.outcome.Effect;
 import dev.synod.junit.outcome.Matching;
 import dev.synod.junit.outcome.Outcome;
+import dev.synod.junit.outcome.Vocabulary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * The rules under which a difference from the serial orders is not blamed on the application. Each
@@ -38,9 +38,6 @@ final class Excuses {
           Excuses::weakIsolation,
           (excuses, any) -> excuses.orphan(),
           Excuses::unorderedWork);
-
-  private static final Pattern DEAD_LETTERS =
-      Pattern.compile("(?i)(^|[^a-z])(dlt|dlq|dlx|dead.?letters?)($|[^a-z])");
 
   private final Judge judge;
   private final Observation run;
@@ -112,7 +109,7 @@ final class Excuses {
    */
   private Optional<Deviation> deadLetter() {
     Predicate<Effect> dead =
-        each -> each.kind() == Effect.Kind.MESSAGE && DEAD_LETTERS.matcher(each.target()).find();
+        each -> each.kind() == Effect.Kind.MESSAGE && Vocabulary.DEAD_LETTER.matches(each.target());
     if (run.outcome().effects().stream().noneMatch(dead)) {
       return Optional.empty();
     }

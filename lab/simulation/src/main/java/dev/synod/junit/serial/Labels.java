@@ -4,23 +4,16 @@ import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.outcome.Value;
+import dev.synod.junit.outcome.Vocabulary;
 import dev.synod.junit.outcome.Words;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Recognizes the columns that correct code may fill in another way than any serial order does: a
  * number that it draws outside its transaction, and the name of the worker that has taken a row.
  */
 final class Labels {
-
-  private static final Pattern NUMBER =
-      Pattern.compile(
-          "(?!(last|next|max|current|total) )(.* )?(number|no|nr|num|seq|sequence|serial|ref"
-              + "|reference)");
-  private static final Pattern WORKER =
-      Pattern.compile("(.* )?(worker|node|instance|pod|thread|hostname)( name| id)?");
 
   private Labels() {}
 
@@ -35,7 +28,7 @@ final class Labels {
   }
 
   private static boolean isLabel(Outcome observed, String table, Difference.Column column) {
-    String name = String.join(" ", Words.of(column.name()).all());
+    String name = String.join("_", Words.of(column.name()).all());
     List<Value> before = values(observed.before(), table, column.name());
     List<Value> after = values(observed.after(), table, column.name());
     if (after.isEmpty() || "null".equals(column.observed()) || "null".equals(column.serial())) {
@@ -44,8 +37,8 @@ final class Labels {
     // A number that is issued twice is a fault, and one that replaces another is a counter.
     Set<Value> distinct = Set.copyOf(after);
     return distinct.containsAll(before)
-        && (WORKER.matcher(name).matches()
-            || (NUMBER.matcher(name).matches() && distinct.size() == after.size()));
+        && (Vocabulary.WORKER.matches(name)
+            || (Vocabulary.SERIAL_NUMBER.matches(name) && distinct.size() == after.size()));
   }
 
   /** Returns the values other than null, and none of a foreign key. */

@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.outcome.Outcome;
+import dev.synod.junit.outcome.Vocabulary;
 import dev.synod.junit.search.Decider;
 import dev.synod.junit.serial.Script.Timing;
 import java.time.Instant;
@@ -40,6 +41,8 @@ public final class SerialCheck {
    * @param expected whether the test is known to call {@code assertSerializable}
    */
   public SerialCheck(Repetition repetition, Instant start, boolean expected) {
+    // Within a run, an invalid file would look like a failure of the application.
+    Vocabulary.requireLoaded();
     this.references = new References(repetition, start);
     this.recording = expected;
   }

@@ -3,41 +3,21 @@ package dev.synod.junit.serial;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.outcome.Value;
+import dev.synod.junit.outcome.Vocabulary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** Recognizes the marks with which an application says that work is pending or has failed. */
 final class Unfinished {
-
-  private static final Pattern STATUS =
-      Pattern.compile(
-          "([a-z]+[_-])*(pending|in[_ -]?progress|processing|running|started|initiated|queued"
-              + "|sending|retry|retrying|awaiting|unknown|failed|failure|error|aborted|compensated"
-              + "|compensating)([_-][a-z]+)*",
-          Pattern.CASE_INSENSITIVE);
-
-  /** A column that is false or null until the work is done. */
-  private static final Pattern DONE =
-      Pattern.compile(
-          "(is_?)?(sent|done|processed|published|completed|completion|delivered|finished)"
-              + "(_?(at|on|date|time))?",
-          Pattern.CASE_INSENSITIVE);
-
-  /** A column that is null unless an attempt has failed. */
-  private static final Pattern ERROR =
-      Pattern.compile(
-          "(last_?)?(error|failure|exception)(_?(message|msg|reason|text|code|details?))?",
-          Pattern.CASE_INSENSITIVE);
 
   private Unfinished() {}
 
   /** Returns whether a value, as a difference shows it, is such a status. */
   static boolean isStatus(String shown) {
-    return STATUS.matcher(shown.replaceAll("^[\"']|[\"']$", "")).matches();
+    return Vocabulary.UNFINISHED_STATUS.matches(shown.replaceAll("^[\"']|[\"']$", ""));
   }
 
   /** Returns whether a run has added a mark that none of these orders adds. */
@@ -64,8 +44,8 @@ final class Unfinished {
     for (Rows.Table table : rows.tables()) {
       for (int at = 0; at < table.columns().size(); at++) {
         String column = table.columns().get(at).name();
-        boolean saysDone = DONE.matcher(column).matches();
-        boolean saysError = ERROR.matcher(column).matches();
+        boolean saysDone = Vocabulary.DONE_COLUMN.matches(column);
+        boolean saysError = Vocabulary.ERROR_COLUMN.matches(column);
         for (List<Value> row : table.rows()) {
           Value value = row.get(at);
           if ((value instanceof Value.Text(String text) && text.length() < 64 && isStatus(text))

@@ -1,7 +1,9 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.outcome.Redactor;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.outcome.SecretNames;
 import dev.synod.junit.outcome.Value;
 import dev.synod.junit.outcome.Words;
 import java.util.ArrayList;
@@ -9,25 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Recognizes tokens, cookies and passwords by the names of their fields, and by their shape. */
+/** Collects the tokens, cookies and passwords in the fields and the reply of a call. */
 @Internal
 public final class Secrets {
-
-  private static final Pattern NAME =
-      Pattern.compile(
-          "pass(word|wd|phrase|code)|pwd|secret|token|credential|authorization|cookie|bearer"
-              + "|(api|access|private|reset|activation|signing|auth) ?key|signature|session ?id"
-              + "|(auth|verification|reset|recovery|security|access) ?code|card ?number"
-              + "|\\b(pass|pin|t?otp|jwt|cvv|cvc|[cx]srf|auth|session)\\b");
-
-  /** Fields such as {@code token_type} describe a secret, and hold a common word. */
-  private static final Pattern DESCRIPTION =
-      Pattern.compile(".*\\b(type|count|length|at|in|date|time|required|enabled|status)");
-
-  private static final Pattern JWT = Pattern.compile("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]*");
 
   /** Spring Security's placeholders, whose removal would only garble the names of columns. */
   private static final List<String> PLACEHOLDERS = List.of("", "password", "token", "n/a");
@@ -66,17 +53,14 @@ public final class Secrets {
           && !PLACEHOLDERS.contains(field.value().strip().toLowerCase(Locale.ROOT))) {
         secrets.add(field.value());
       }
-      for (Matcher token = JWT.matcher(field.value()); token.find(); ) {
-        secrets.add(token.group());
-      }
+      secrets.addAll(Redactor.jwtsIn(field.value()));
     }
     return secrets;
   }
 
   /** Whether a header, parameter or field of this name holds a secret. */
   public static boolean isSecret(String name) {
-    String words = words(name);
-    return NAME.matcher(words).find() && !DESCRIPTION.matcher(words).matches();
+    return SecretNames.isSecret(name);
   }
 
   private static String words(String name) {

@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.partner;
 
 import dev.synod.junit.hunt.partner.Doubt.Kind;
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.outcome.Vocabulary;
 import dev.synod.junit.outcome.Words;
 import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.Route;
@@ -9,16 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Looks for signs of state in the calls that one request has made. */
 final class StatefulMockHeuristics {
-
-  private static final Pattern EXCLUSIVE =
-      Pattern.compile("reserve|reservations?|holds?|claims?|absent|nx");
-  private static final Pattern STORES =
-      Pattern.compile("redis(son)?|hazelcast|zookeeper|curator|idempoten\\w+|dedup\\w*");
 
   private StatefulMockHeuristics() {}
 
@@ -53,14 +48,15 @@ final class StatefulMockHeuristics {
   }
 
   private static boolean excludes(Route route) {
-    return route.coordinates() || (!route.isQuery() && Words.of(route.pattern()).has(EXCLUSIVE));
+    return route.coordinates()
+        || (!route.isQuery() && Words.of(route.pattern()).has(Vocabulary.RESERVATION.pattern()));
   }
 
   /** A boolean that neither answers a question nor confirms a command is a permission. */
   private static boolean excludes(MethodCall call) {
     return call.coordinates()
-        || Words.of(call.partner()).has(STORES)
-        || (!call.isQuery() && Words.of(call.name()).has(EXCLUSIVE))
+        || Words.of(call.partner()).has(Vocabulary.COORDINATION_STORE.pattern())
+        || (!call.isQuery() && Words.of(call.name()).has(Vocabulary.RESERVATION.pattern()))
         || (call.decides() && !call.isQuery() && !call.sends());
   }
 

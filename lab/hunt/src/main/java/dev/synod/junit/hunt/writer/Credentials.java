@@ -1,13 +1,14 @@
 package dev.synod.junit.hunt.writer;
 
 import dev.synod.junit.hunt.call.Secrets;
+import dev.synod.junit.outcome.Redactor;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.outcome.Vocabulary;
 import java.lang.reflect.Method;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Credentials {
 
-  /** A shorter secret may also be a part of another value, so it has to be a whole word. */
-  private static final int DISTINCTIVE = 8;
-
   /** Ordinary data is full of such words and numbers, so only their names show them as secrets. */
   private static final String ORDINARY = "(?s).{0,3}|\\p{L}{0,7}|\\d{0,5}00";
 
@@ -48,13 +45,6 @@ final class Credentials {
   /** Stands on both sides of the name of a variable in a text. */
   private static final String MARK = "\uFDD0";
 
-  private static final String CHOICE = "(?i).+(provider|method|mode|scheme|kind|state|level|role)";
-
-  private static final Pattern SHAPE =
-      Pattern.compile(
-          "eyJ[\\w-]{10,}+[\\w.-]*+|\\$(2[abxy]?|argon2\\w*+|s0|e0801)\\$[\\w$=,./+-]++"
-              + "|(?<=Bearer )[\\w.~+/=-]{8,}+|(?<=://[^\\s/:@]{1,64}:)[^\\s/@\uFDD0]++(?=@)");
-
   /** A line of properties, with the last word of its key, or the last two as in "api.key". */
   private static final Pattern PROPERTY =
       Pattern.compile(
@@ -63,7 +53,8 @@ final class Credentials {
   /** A field of JSON, XML or a form, with its value in one of the further groups. */
   private static final Pattern NAMED =
       Pattern.compile(
-          "(?<![\\w-])([\\w-]++)(?:\"\\s*+:\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)++)\"|(\\d++))"
+          "(?<![\\p{L}\\w-])([\\p{L}\\w-]++)"
+              + "(?:\"\\s*+:\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)++)\"|(\\d++))"
               + "|>([^<>\\s][^<>]*+)</|=([^\\s&;\"]++))");
 
   /** A short string of JSON that is no key. */
@@ -72,11 +63,8 @@ final class Credentials {
   private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\w{8}");
 
   private final JavaFile file;
-  private final Set<String> known =
-      new TreeSet<>(
-          Comparator.comparingInt(String::length)
-              .reversed()
-              .thenComparing(Comparator.naturalOrder()));
+  private final Redactor redactor = new Redactor();
+  private final Set<String> known = redactor.secrets();
   private final Map<String, String> constants = new LinkedHashMap<>();
   private final Map<String, String> replacements = new HashMap<>();
   private int fillers;
@@ -90,8 +78,8 @@ final class Credentials {
 
   /** Notes a secret, so that it is also found under other names. */
   void learn(String secret) {
-    if (!secret.isBlank() && !secret.matches(NO_SECRET)) {
-      known.add(secret);
+    if (!secret.matches(NO_SECRET)) {
+      redactor.learn(secret);
     }
   }
 
@@ -235,7 +223,7 @@ final class Credentials {
   private static Pattern occurrences(String secret) {
     String quoted = Pattern.quote(secret);
     return Pattern.compile(
-        secret.length() < DISTINCTIVE
+        secret.length() < Redactor.DISTINCTIVE
             ? "(?<![\\w\uFDD0])(?<!\\p{XDigit}[-.:](?=\\d))"
                 + quoted
                 + "(?!\\w|(?<=\\d)[-.:]\\p{XDigit})"
@@ -247,7 +235,9 @@ final class Credentials {
       throw new Unwritable("a text contains a noncharacter");
     }
     // A field such as auth_provider holds a constant of an enum, which no filler can replace.
-    if (name.matches(CHOICE) && text.matches("[A-Z_]+") && !replacements.containsKey(text)) {
+    if (Vocabulary.SECRET_CHOICE.matches(name)
+        && text.matches("[A-Z_]+")
+        && !replacements.containsKey(text)) {
       return text;
     }
     BinaryOperator<String> replacement =
@@ -256,7 +246,7 @@ final class Credentials {
       return replacement.apply(name, text);
     }
     learnFieldsOf(text);
-    String clean = withoutNamed(text, replacement);
+    String clean = Redactor.replaceByName(text, NAMED, replacement);
     copiedShortSecret |= hasShortSecret(clean);
     for (String secret : known) {
       if (clean.contains(secret) && !secret.matches(ORDINARY)) {
@@ -266,25 +256,7 @@ final class Credentials {
                 .replaceAll(found -> Matcher.quoteReplacement(replacement.apply("secret", secret)));
       }
     }
-    return SHAPE
-        .matcher(clean)
-        .replaceAll(found -> Matcher.quoteReplacement(replacement.apply("token", found.group())));
-  }
-
-  private static String withoutNamed(String text, BinaryOperator<String> replacement) {
-    StringBuilder clean = new StringBuilder();
-    Matcher field = NAMED.matcher(text);
-    int copied = 0;
-    for (int from = 0; field.find(from); from = Math.max(copied, field.end(1))) {
-      for (int value = 2; value <= field.groupCount(); value++) {
-        if (field.group(value) != null && Secrets.isSecret(field.group(1))) {
-          clean.append(text, copied, field.start(value));
-          clean.append(replacement.apply(field.group(1), field.group(value)));
-          copied = field.end(value);
-        }
-      }
-    }
-    return clean.append(text, copied, text.length()).toString();
+    return Redactor.replaceByForm(clean, secret -> replacement.apply("token", secret));
   }
 
   private String constant(String field, String secret) {

@@ -1,0 +1,44 @@
+package dev.synod.junit.outcome;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class VocabularyTest {
+
+  @TempDir Path resources;
+
+  private Map<Vocabulary, Pattern> extendedWith(String text) throws IOException {
+    Files.writeString(resources.resolve("synod-words.properties"), text);
+    try (URLClassLoader project = new URLClassLoader(new URL[] {resources.toUri().toURL()}, null)) {
+      return Vocabulary.read(project);
+    }
+  }
+
+  @Test
+  void aProjectAddsToTheBuiltInWords() throws IOException {
+    Map<Vocabulary, Pattern> lists = extendedWith("unfinished-status = offen, läuft\nsecret =");
+    Predicate<String> unfinished = lists.get(Vocabulary.UNFINISHED_STATUS).asMatchPredicate();
+
+    assertThat(unfinished).accepts("ZAHLUNG_OFFEN", "LÄUFT", "PENDING").rejects("BEZAHLT");
+    assertThat(lists.values()).noneMatch(list -> list.matcher("").matches());
+  }
+
+  @Test
+  void aMistakeIsReportedWithItsFile() {
+    assertThatThrownBy(() -> extendedWith("secrets = iban"))
+        .hasMessageContainingAll("synod-words.properties", "unknown key secrets", "secret,");
+    assertThatThrownBy(() -> extendedWith("secret = iban("))
+        .hasMessageContainingAll("synod-words.properties", "iban(");
+  }
+}

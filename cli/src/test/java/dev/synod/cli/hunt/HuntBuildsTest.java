@@ -111,7 +111,8 @@ class HuntBuildsTest {
     Map<Path, String> before = project.files();
     Path directory = project.directory().resolve(module);
     List<String> arguments = new ArrayList<>(List.of(directory.toString(), "--instances", "1"));
-    arguments.addAll(List.of("--tests", "bank.Wallets*,FailingTest", "--budget", "20m"));
+    arguments.addAll(
+        List.of("--tests", "bank.Wallets*,FailingTest", "--budget", "20m", "--details"));
     arguments.addAll(List.of("--", "-Dgiven=it's \"given\""));
     arguments.add("-Dmaven.repo.local=" + REPOSITORY);
     arguments.addAll(List.of(more));

@@ -2,12 +2,14 @@ package dev.synod.cli.hunt.report;
 
 import dev.synod.junit.hunt.result.Alarm.Certainty;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Operation;
 import dev.synod.review.findings.Acceptances;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -81,7 +83,7 @@ final class Causes {
     if (known.hasData() && next.hasData() && !known.sharesDataWith(next)) {
       return false;
     }
-    if (sameMethod) {
+    if (sameMethod && !known.isInOtherOverloadThan(next)) {
       // The steps of a race lie in the faulty method, but a fault can strike anywhere.
       boolean diagnosed = next.rule() == Rule.RACE && next.alarm().anomaly() != null;
       return diagnosed || known.runsCodeOf(next) || next.runsCodeOf(known);
@@ -93,12 +95,12 @@ final class Causes {
   }
 
   /** Returns what the IDs of a group can name, beginning with the one that reports show. */
-  private static List<String> subjects(List<Sighting> group) {
+  private static List<List<String>> subjects(List<Sighting> group) {
     Sighting first = group.getFirst();
-    List<String> trials =
+    List<List<String>> trials =
         Finding.leading(group).stream()
             .filter(each -> each.isPair() == first.isPair())
-            .map(each -> String.join("+", each.operations()))
+            .map(Sighting::operations)
             .distinct()
             .toList();
     if (first.method().isEmpty()) {
@@ -111,29 +113,43 @@ final class Causes {
             .replace('$', '.');
     // A method that is at fault with several others is the only thing that its trials share.
     return first.isPair() && trials.size() > 1
-        ? Stream.concat(Stream.of(method), trials.stream()).toList()
-        : Stream.concat(trials.stream(), Stream.of(method)).toList();
+        ? Stream.concat(Stream.of(List.of(method)), trials.stream()).toList()
+        : Stream.concat(trials.stream(), Stream.of(List.of(method))).toList();
   }
 
-  /** An ID belongs to one group. It has no spaces, so that a shell needs no quotes for it. */
-  private static List<String> claim(List<String> subjects, Sighting first, Set<String> taken) {
+  /**
+   * Returns the IDs of a group, each of which belongs to that group alone. They are followed by the
+   * IDs with plain names, which the overloads of an operation share.
+   */
+  private static List<String> claim(
+      List<List<String>> subjects, Sighting first, Set<String> taken) {
     String rule = ":" + first.rule().key(first.alarm().certainty());
-    List<String> names =
-        subjects.stream()
-            .map(each -> Acceptances.HUNT + each.replaceAll("[\\s\\p{Cc}]", ""))
-            .toList();
     List<String> ids = new ArrayList<>();
-    for (String name : names) {
-      if (taken.add(name + rule)) {
-        ids.add(name + rule);
+    List<String> shared = new ArrayList<>();
+    for (int number = 1; ids.isEmpty(); number++) {
+      String end = (number == 1 ? "" : "~" + number) + rule;
+      for (List<String> names : number == 1 ? subjects : subjects.subList(0, 1)) {
+        String id = idOf(names.stream()) + end;
+        if (taken.add(id)) {
+          ids.add(id);
+          shared.add(idOf(names.stream().map(Operation::plainName).distinct().sorted()) + end);
+        }
       }
     }
-    for (int number = 2; ids.isEmpty(); number++) {
-      String id = names.getFirst() + "~" + number + rule;
-      if (taken.add(id)) {
-        ids.add(id);
-      }
-    }
-    return ids;
+    return Stream.concat(ids.stream(), shared.stream()).distinct().toList();
+  }
+
+  /** Leaves out spaces and the punctuation of signatures, so that a shell needs no quotes. */
+  private static String idOf(Stream<String> operations) {
+    return operations
+        .map(name ->
+            name.equals(Operation.plainName(name))
+                ? name
+                : name.replaceAll("[(,]", "~")
+                    .replace(")", "")
+                    .replace("[]", "...")
+                    .replace('$', '.'))
+        .collect(Collectors.joining("+", Acceptances.HUNT, ""))
+        .replaceAll("[\\s\\p{Cc}]", "");
   }
 }

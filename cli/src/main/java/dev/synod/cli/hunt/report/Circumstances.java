@@ -32,7 +32,7 @@ final class Circumstances {
     List<String> notes = new ArrayList<>();
     generated.forEach((engine, byHibernate) ->
         notes.add(
-            "The tests use "
+            "The trials use "
                 + engine
                 + (byHibernate ? ", with a schema that Hibernate generated or updated." : ".")));
     if (schemas.stream().anyMatch(Entry.Schema::unusedMigrations)) {

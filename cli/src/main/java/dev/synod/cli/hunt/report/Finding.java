@@ -2,6 +2,7 @@ package dev.synod.cli.hunt.report;
 
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.outcome.Difference;
 import dev.synod.report.html.Words;
 import java.util.Collections;
@@ -119,6 +120,12 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
         .min(
             Comparator.comparing((Place each) -> each.line() == 0)
                 .thenComparing(each -> !Sighting.method(each).equals(method)));
+  }
+
+  /** Whether no trial has shown it with the calls of tests alone. */
+  boolean restsOnGeneratedRequests() {
+    return leading(sightings).stream()
+        .allMatch(each -> each.trial().tests().stream().anyMatch(Trial::isGenerated));
   }
 
   boolean needsTwoInstances() {

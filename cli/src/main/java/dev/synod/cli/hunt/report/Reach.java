@@ -26,8 +26,13 @@ import java.util.stream.Stream;
  * The operations of the application, and whether the trials have covered each.
  *
  * @param onlySetUp the test classes that use the database without calling an operation
+ * @param generated the endpoints that only generated requests have reached
+ * @param strayWrites the frames that wrote outside all recorded calls, each with a table
  */
-record Reach(List<Item> items, List<String> onlySetUp) {
+record Reach(
+    List<Item> items, List<String> onlySetUp, List<String> generated, List<String> strayWrites) {
+
+  static final String STRAY_WRITES = "Not tried, because this code wrote outside any recorded call";
 
   /** These rarely write, and would keep the reach of most services from being complete. */
   private static final Pattern AUTHENTICATION =
@@ -93,19 +98,41 @@ record Reach(List<Item> items, List<String> onlySetUp) {
         .forEach(calls -> calls.forEach(call -> operations.remove(call.operation(), Kind.SERVICE)));
     Set<String> calling =
         result.all(Entry.Called.class).stream()
+            .filter(each -> !Trial.isGenerated(each.test()))
             .map(each -> HuntResult.classOf(each.test()))
             .collect(Collectors.toSet());
-    return new Reach(
+    List<Item> items =
         operations.entrySet().stream()
             .map(each -> facts.item(each.getValue(), each.getKey()))
             .sorted(Comparator.comparing(Item::kind))
-            .toList(),
+            .toList();
+    return new Reach(
+        items,
         result.all(Entry.OnlySetUp.class).stream()
             .map(Entry.OnlySetUp::testClass)
             .filter(each -> !calling.contains(each))
             .distinct()
             .sorted()
-            .toList());
+            .toList(),
+        items.stream().filter(facts::restsOnGeneratedRequests).map(Item::name).toList(),
+        strayWrites(result));
+  }
+
+  /** A scheduler runs jobs during any test, and the reach already says whether each was tried. */
+  private static List<String> strayWrites(HuntResult result) {
+    Set<String> jobs =
+        result.declared().stream()
+            .filter(each -> each.kind() == Kind.JOB)
+            .flatMap(each -> Stream.ofNullable(each.place()).map(Sighting::method))
+            .collect(Collectors.toSet());
+    return result.all(Entry.StrayWrite.class).stream()
+        .filter(each -> !jobs.contains(Sighting.method(each.entry())))
+        .map(each ->
+            "%s (%s, table %s)"
+                .formatted(Sighting.method(each.entry()), each.entry(), each.table()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Services are not declared, so only the methods that have written in a test count. */
@@ -145,19 +172,20 @@ record Reach(List<Item> items, List<String> onlySetUp) {
   /** Returns what the count of reached operations does not show. */
   List<Remark> remarks() {
     Map<String, List<String>> names = new LinkedHashMap<>();
+    names.put("Reached by generated requests", generated);
+    names.put(STRAY_WRITES, strayWrites);
     for (Item item : items) {
       remark(item)
           .ifPresent(
               text -> names.computeIfAbsent(text, key -> new ArrayList<>()).add(item.name()));
     }
-    if (!onlySetUp.isEmpty()) {
-      names.put(
-          "No trials from these test classes, because a hunt does not record calls of repositories,"
-              + " DAOs and objects made with new; call the endpoints or service beans in a"
-              + " @SpringBootTest",
-          onlySetUp);
-    }
+    names.put(
+        "No trials from these test classes, because a hunt does not record calls of repositories,"
+            + " DAOs and objects made with new; call the endpoints or service beans in a"
+            + " @SpringBootTest",
+        onlySetUp);
     return names.entrySet().stream()
+        .filter(each -> !each.getValue().isEmpty())
         .map(each -> new Remark(each.getKey(), each.getValue()))
         .toList();
   }
@@ -207,7 +235,10 @@ record Reach(List<Item> items, List<String> onlySetUp) {
         + (parts.isEmpty() ? "no operation that writes" : Formatting.list(parts))
         + "."
         + doubt
-        + services;
+        + services
+        + (generated.isEmpty()
+            ? ""
+            : " Generated requests reached " + generated.size() + " of the endpoints.");
   }
 
   private static String noun(Kind kind) {
@@ -312,9 +343,64 @@ record Reach(List<Item> items, List<String> onlySetUp) {
           .collect(Collectors.toSet());
     }
 
-    Item item(Kind kind, String name) {
+    private List<Entry.Called> callsOf(String name) {
       List<Entry.Called> own = new ArrayList<>(calls.getOrDefault(name, List.of()));
       own.addAll(direct.getOrDefault(name, List.of()));
+      return own;
+    }
+
+    boolean restsOnGeneratedRequests(Item item) {
+      List<Entry.Called> writers =
+          callsOf(item.name()).stream().filter(call -> call.use() == Use.WROTE).toList();
+      return item.isReached()
+          && item.kind() == Kind.ENDPOINT
+          && !writers.isEmpty()
+          && writers.stream().allMatch(call -> Trial.isGenerated(call.test()));
+    }
+
+    Item item(Kind kind, String name) {
+      List<Entry.Called> own = callsOf(name);
+      boolean wrote = own.stream().anyMatch(call -> call.use() == Use.WROTE);
+      // Generated values may have missed the write, so they never show that an endpoint only reads.
+      boolean missed =
+          own.removeIf(call -> Trial.isGenerated(call.test()) && call.use() != Use.WROTE);
+      Item item = fromCalls(kind, name, own, wrote || !missed);
+      if (!item.needsTest()) {
+        return item;
+      }
+      if (kind == Kind.LISTENER) {
+        return throughPublishers(item);
+      }
+      return result.all(Entry.NotGenerated.class).stream()
+          .filter(each -> List.of(name, Operation.plainName(name)).contains(each.operation()))
+          .map(each -> Credentials.masked(each.reason()))
+          .findFirst()
+          .or(() -> missed ? Optional.of("generated requests changed no row") : Optional.empty())
+          .map(reason -> new Item(kind, name, item.state(), reason + ", and " + item.reason()))
+          .orElse(item);
+    }
+
+    /** The trials of an operation also run the listeners of the events that it publishes. */
+    private Item throughPublishers(Item listener) {
+      List<String> publishers =
+          result.all(Entry.Notified.class).stream()
+              .filter(each -> each.listener().equals(listener.name()))
+              .map(Entry.Notified::operation)
+              .toList();
+      if (publishers.stream().anyMatch(tried::contains)) {
+        return new Item(Kind.LISTENER, listener.name(), State.TRIED, "");
+      }
+      return publishers.isEmpty()
+          ? listener
+          : new Item(
+              Kind.LISTENER,
+              listener.name(),
+              listener.state(),
+              "no operation that publishes its event was tried");
+    }
+
+    /** Trials do not count for an operation that took part only with generated readers. */
+    private Item fromCalls(Kind kind, String name, List<Entry.Called> own, boolean trialsCount) {
       Set<Use> uses = EnumSet.noneOf(Use.class);
       own.forEach(call -> uses.add(call.use()));
       List<String> writers =
@@ -327,16 +413,18 @@ record Reach(List<Item> items, List<String> onlySetUp) {
             ? new Item(kind, name, State.UNCHANGED, NO_CHANGE)
             : new Item(kind, name, State.READ_ONLY, "its calls in the tests only read");
       }
-      if (writers.isEmpty() && AUTHENTICATION.matcher(name).matches()) {
+      if (writers.isEmpty() && AUTHENTICATION.matcher(Operation.plainName(name)).matches()) {
         return new Item(kind, name, State.READ_ONLY, LOGIN);
       }
-      if (tried.contains(name)) {
+      if (trialsCount && tried.contains(name)) {
         return new Item(kind, name, State.TRIED, "");
       }
       if (writers.stream().anyMatch(tried::contains)) {
         return new Item(kind, name, State.TRIED, WITHOUT_REQUEST);
       }
-      if (own.isEmpty() && !omissions.containsKey(name) && !pending.contains(name)) {
+      if (own.isEmpty()
+          && !omissions.containsKey(name)
+          && !(trialsCount && pending.contains(name))) {
         return new Item(kind, name, State.NOT_CALLED, whyNotCalled);
       }
       if (!writers.isEmpty() || uses.isEmpty()) {

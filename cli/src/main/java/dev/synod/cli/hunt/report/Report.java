@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * What all formats say about a hunt.
  *
  * @param findings the most serious first, with questions, notes and those that were accepted
- * @param notes sentences about the hunt itself
+ * @param warnings sentences about the hunt itself, which even a short report shows
  * @param written the tests that the command has written
  */
 record Report(
@@ -33,11 +33,11 @@ record Report(
     Reach reach,
     List<Finding> findings,
     List<Gap> gaps,
-    List<String> notes,
+    List<String> warnings,
     List<WrittenTest> written) {
 
   private static final String BLIND_SPOT =
-      "A hunt cannot see a fault that the serial orders share, or code that the tests do not run.";
+      "A hunt cannot see a fault that the serial orders share, or code that no call reaches.";
 
   private static final String TERMS =
       "A trial repeats recorded calls concurrently, as A and B, or with a fault. Its result must be"
@@ -53,11 +53,11 @@ record Report(
         Reach.of(result),
         found.stream().map(each -> each.accepted(accepted.reasons())).toList(),
         Gap.of(result),
-        notes(result, sources, accepted),
+        warnings(result, accepted),
         List.of());
   }
 
-  private static List<String> notes(HuntResult result, Sources sources, Acceptances accepted) {
+  private static List<String> warnings(HuntResult result, Acceptances accepted) {
     List<String> notes = new ArrayList<>();
     if (result.end() == HuntResult.End.OUT_OF_TIME) {
       notes.add(
@@ -69,14 +69,20 @@ record Report(
     }
     if (result.end() == HuntResult.End.COMPLETE
         && result.entries().stream().allMatch(Entry.Finished.class::isInstance)) {
-      notes.add("No test with a Spring context has run. Add or select a @SpringBootTest.");
+      notes.add("No Spring context has started. The build's output is in " + result.log() + ".");
     }
-    longerBudget(result).ifPresent(notes::add);
-    Circumstances.ofClosedContexts(result).ifPresent(notes::add);
     notes.addAll(result.notes());
     notes.addAll(accepted.notes());
-    notes.addAll(Circumstances.ofDatabases(result, sources));
     notes.addAll(Circumstances.ofUnsimulatedCode(result));
+    return notes;
+  }
+
+  /** Returns the warnings, and the sentences about the hunt that only a full report has. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>(warnings);
+    longerBudget().ifPresent(notes::add);
+    Circumstances.ofClosedContexts(result).ifPresent(notes::add);
+    notes.addAll(Circumstances.ofDatabases(result, sources));
     if (result.all(Entry.TestEnded.class).stream().anyMatch(each -> each.failure() != null)) {
       notes.add(
           "If the failed tests pass without Synod, note that they ran on a clone of their database,"
@@ -101,7 +107,7 @@ record Report(
   }
 
   /** The estimate counts the build as time of the trials, which leaves room for further ones. */
-  private static Optional<String> longerBudget(HuntResult result) {
+  Optional<String> longerBudget() {
     int made = result.all(Entry.Tried.class).size();
     int left = result.pending().size();
     if (left == 0 || result.isAborted()) {
@@ -113,7 +119,7 @@ record Report(
         "For the remaining trials, try --budget " + (long) Math.min(minutes, 24 * 60) + "m.");
   }
 
-  /** Adds written tests and notes. */
+  /** Adds written tests and warnings. */
   Report with(List<WrittenTest> tests, List<String> more) {
     return new Report(
         result,
@@ -121,7 +127,7 @@ record Report(
         reach,
         findings,
         gaps,
-        Stream.concat(notes.stream(), more.stream()).toList(),
+        Stream.concat(warnings.stream(), more.stream()).toList(),
         Stream.concat(written.stream(), tests.stream()).toList());
   }
 
@@ -162,6 +168,9 @@ record Report(
   /** Returns sentences about the conditions under which a finding occurs. */
   List<String> conditions(Finding finding) {
     List<String> conditions = new ArrayList<>();
+    if (finding.restsOnGeneratedRequests()) {
+      conditions.add("It was found with generated requests.");
+    }
     if (finding.needsTwoInstances()) {
       conditions.add("It occurred only with two instances of the application.");
     }
@@ -197,8 +206,8 @@ record Report(
                 + (unrun
                     ? "first see the test classes that were not run. If that is not enough, "
                     : "")
-                + "write one plain sequential test that takes the same rows through all"
-                + " operations, with the real services and a database.")
+                + "write one plain sequential test that takes the same rows through the"
+                + " remaining operations, with the real services and a database.")
         : Optional.empty();
   }
 
@@ -219,7 +228,11 @@ record Report(
     }
     List<Entry.TestEnded> tests = result.all(Entry.TestEnded.class);
     long failed = tests.stream().filter(each -> each.failure() != null).count();
-    if (failed * 2 > tests.size() && reach.unreached().size() > reached) {
+    boolean replaced =
+        !reach.generated().isEmpty()
+            && reach.reached(Operation.Kind.ENDPOINT) * 2
+                >= reach.of(Operation.Kind.ENDPOINT).size();
+    if (!replaced && failed * 2 > tests.size() && reach.unreached().size() > reached) {
       return Optional.of("most tests failed, and most operations were not reached");
     }
     return result.isAborted() ? Optional.of(result.whyCutShort()) : Optional.empty();
@@ -229,6 +242,7 @@ record Report(
     return whyUnknown().isEmpty()
         && result.end() == HuntResult.End.COMPLETE
         && gaps.isEmpty()
+        && reach.strayWrites().isEmpty()
         && reach.unreached().isEmpty();
   }
 

@@ -82,7 +82,8 @@ final class ReportJson {
             (item, each) -> {
               each.put("name", item.name())
                   .put("kind", Wording.key(item.kind()))
-                  .put("state", Wording.key(item.state()));
+                  .put("state", Wording.key(item.state()))
+                  .put("generated", reach.generated().contains(item.name()));
               putUnlessEmpty(each, "reason", item.reason());
             }));
     node.set(
@@ -107,6 +108,7 @@ final class ReportJson {
     locate(location, node);
     putUnlessEmpty(node, "anomaly", alarm.anomaly() == null ? "" : alarm.anomaly().title());
     putUnlessEmpty(node, "doubt", alarm.doubt());
+    node.put("generated", finding.restsOnGeneratedRequests());
     node.put("needsTwoInstances", finding.needsTwoInstances());
     node.set(
         "evidence", Json.array(report.conditions(finding), (text, each) -> each.put("text", text)));

@@ -7,7 +7,6 @@ import dev.synod.cli.terminal.Json;
 import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.document.DocumentException;
-import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.review.findings.Acceptances;
 import dev.synod.review.findings.Settings;
 import java.io.ByteArrayOutputStream;
@@ -88,26 +87,19 @@ public final class ReportOptions {
     int status = report.status(strict);
     String saved = save(report);
     switch (findings.format()) {
-      case TEXT ->
-          new ReportText(terminal, report.with(List.of(), hints(report, saved)), details).print();
+      case TEXT -> {
+        ReportText text = new ReportText(terminal, report);
+        if (details) {
+          text.printInFull();
+        } else {
+          text.printInShort(saved);
+        }
+      }
       case JSON -> terminal.line(Json.text(ReportJson.of(report, status)));
       case SARIF -> terminal.line(Json.text(ReportSarif.of(report, Path.of("").toRealPath())));
       case MARKDOWN -> ReportMarkdown.of(report).lines().forEach(terminal::line);
     }
     return status;
-  }
-
-  private List<String> hints(Report report, String saved) {
-    List<String> hints = new ArrayList<>();
-    if (!report.open(Alarm.Certainty.FINDING).isEmpty() && wanted.isEmpty()) {
-      hints.add(
-          "To keep a finding as a test, add --write-test with its ID. To accept it, list it in %s."
-              .formatted(Settings.FILE));
-    }
-    if (!details) {
-      hints.add(saved);
-    }
-    return hints;
   }
 
   /** A hunt takes too long to be repeated for its details. Returns a sentence about the file. */
@@ -116,11 +108,11 @@ public final class ReportOptions {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(text);
     Terminal page = new Terminal(stream, stream, Map.of(), false);
-    new ReportText(page, report, true).print();
+    new ReportText(page, report).printInFull();
     page.flush();
     try {
       Files.write(file, text.toByteArray());
-      return "All traces and details are in " + file + ".";
+      return "Details are in " + file + ".";
     } catch (IOException broken) {
       return "The details could not be written to "
           + file

@@ -1,167 +1,223 @@
 package dev.synod.cli.hunt.report;
 
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.design.architecture.Formatting;
 import dev.synod.junit.hunt.result.Alarm.Certainty;
+import dev.synod.junit.hunt.result.Trial;
 import dev.synod.report.html.Words;
+import dev.synod.review.findings.Settings;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Prints a hunt for the terminal. Unless details are wanted, it shortens traces and lists. */
+/** Prints a hunt for the terminal, either in full or so that one finding fits on a screen. */
 final class ReportText {
 
-  private static final int MOST_TRACES = 3;
-  private static final int MOST_NAMES = 8;
-  private static final int MOST_ITEMS = 4;
-  private static final int MOST_CHARACTERS = 300;
+  private static final int MOST_ITEMS = 3;
+  private static final int ONE_LINE = 90;
+  private static final int TWO_LINES = 180;
 
   private final Terminal terminal;
   private final Report report;
-  private final boolean details;
-  private int traces;
 
-  ReportText(Terminal terminal, Report report, boolean details) {
+  ReportText(Terminal terminal, Report report) {
     this.terminal = terminal;
     this.report = report;
-    this.details = details;
   }
 
-  void print() {
-    printReach();
-    terminal.section("Findings", report.open(Certainty.FINDING), this::printFinding);
-    terminal.section("Questions", report.open(Certainty.QUESTION), this::printQuestion);
-    terminal.section("Notes", report.open(Certainty.NOTE), this::printNote);
+  /**
+   * Prints the reach, the findings, the questions and one next step.
+   *
+   * @param saved a sentence about the file that has the full report
+   */
+  void printInShort(String saved) {
+    printShortReach();
+    List<Finding> findings = report.open(Certainty.FINDING);
+    terminal.section(
+        "Findings",
+        findings,
+        each -> {
+          if (each.equals(findings.getFirst())) {
+            printFinding(each, false);
+          } else {
+            printName(each);
+            say("    ", Words.shortened(each.message(), ONE_LINE));
+            say("    Fix: ", Words.shortened(each.fix(), ONE_LINE));
+          }
+        });
+    terminal.section(
+        "Questions",
+        report.open(Certainty.QUESTION),
+        each -> {
+          printName(each);
+          say("    ", each.doubts().getFirst());
+        });
+    // Without a result, the largest gap of each kind is the best explanation.
+    if (findings.isEmpty() && report.whyUnknown().isPresent()) {
+      Set<Gap.Kind> shown = EnumSet.noneOf(Gap.Kind.class);
+      terminal.section(
+          "Skipped",
+          report.gaps(),
+          gap -> {
+            if (shown.add(gap.kind())) {
+              printGap(gap, first(gap.subjects()));
+            }
+          });
+    }
+    printTests();
+    report.warnings().forEach(each -> say("", each));
+    nextStep().ifPresent(step -> say("Next: ", step));
+    say(
+        "",
+        count("Not checked", report.caveats().size())
+            + count("Not counted as writers", report.reach().count(Reach.State.READ_ONLY))
+            + count("Notes", report.open(Certainty.NOTE).size())
+            + saved);
+    terminal.headline(report.summary());
+  }
+
+  void printInFull() {
+    printFullReach();
+    terminal.section("Findings", report.open(Certainty.FINDING), each -> printFinding(each, true));
+    terminal.section("Questions", report.open(Certainty.QUESTION), this::printDoubt);
+    terminal.section("Notes", report.open(Certainty.NOTE), this::printDoubt);
     terminal.section(
         "Accepted", report.accepted(), each -> say("  ", each.id() + ": " + each.acceptance()));
-    terminal.section("Skipped", gaps(), each -> say("  - ", each));
-    terminal.section(
-        "Not checked", first(report.caveats(), MOST_NAMES), each -> say("  - ", brief(each)));
-    terminal.section(
-        "Tests",
-        report.written().stream().filter(each -> !each.isSkeleton()).toList(),
-        each -> say("  - ", each.instructions()));
+    terminal.section("Skipped", report.gaps(), gap -> printGap(gap, gap.subjects()));
+    terminal.section("Not checked", report.caveats(), each -> say("  - ", each));
+    printTests();
     report.notes().forEach(note -> say("", note));
     terminal.headline(report.summary());
   }
 
-  private void printReach() {
-    terminal.headline(report.reach().summary());
-    for (Reach.Missed missed : report.reach().missed()) {
-      say("  ", "Not reached, because " + brief(missed.reason()).replaceFirst("\\.?$", ":"));
-      printNames(missed.names());
-    }
-    for (Reach.Remark remark : report.reach().remarks()) {
-      say("  ", remark.text() + ":");
-      printNames(remark.names());
-    }
-    report.remedy().ifPresent(remedy -> say("  ", remedy));
-    report.written().stream()
-        .filter(WrittenTest::isSkeleton)
-        .forEach(each -> say("  ", each.instructions()));
+  private void printShortReach() {
+    Reach reach = report.reach();
+    terminal.headline(reach.summary());
+    List<Reach.Missed> missed = reach.missed();
+    missed.stream()
+        .limit(MOST_ITEMS)
+        .forEach(each ->
+            printFirstNames(notReached(Words.shortened(each.reason(), TWO_LINES)), each.names()));
+    printFirstNames(
+        "Not reached, for other reasons",
+        missed.stream().skip(MOST_ITEMS).flatMap(each -> each.names().stream()).toList());
+    printFirstNames(Reach.STRAY_WRITES, reach.strayWrites());
     terminal.line("");
   }
 
-  private void printNames(List<String> names) {
-    first(names, MOST_NAMES).forEach(name -> terminal.line("    " + oneLine(name)));
+  private void printFullReach() {
+    terminal.headline(report.reach().summary());
+    report.reach().missed().forEach(each -> printNames(notReached(each.reason()), each.names()));
+    report.reach().remarks().forEach(each -> printNames(each.text(), each.names()));
+    report.remedy().ifPresent(remedy -> say("  ", remedy));
+    skeleton().ifPresent(each -> say("  ", each.instructions()));
+    terminal.line("");
   }
 
-  private void printFinding(Finding finding) {
-    if (traces++ > 0) {
-      terminal.line("");
+  private static String notReached(String reason) {
+    return "Not reached, because " + reason.replaceFirst("\\.$", "");
+  }
+
+  private void printFirstNames(String text, List<String> names) {
+    if (!names.isEmpty()) {
+      say("  - ", text + ": " + String.join(", ", first(names)));
     }
+  }
+
+  private void printNames(String text, List<String> names) {
+    say("  ", text + ":");
+    names.forEach(name -> terminal.line("    " + oneLine(name)));
+  }
+
+  private Optional<String> nextStep() {
+    if (!report.open(Certainty.FINDING).isEmpty()) {
+      return Optional.of(
+          "Fix a finding, keep it as a test with --write-test ID, or accept it in %s."
+              .formatted(Settings.FILE));
+    }
+    String skeleton = skeleton().map(each -> " " + each.instructions()).orElse("");
+    return report
+        .longerBudget()
+        .or(() -> report.remedy().map(remedy -> remedy + skeleton))
+        .or(() ->
+            report.open(Certainty.QUESTION).stream()
+                .findFirst()
+                .map(unused -> "If a question is harmless, accept it in " + Settings.FILE + "."));
+  }
+
+  private Optional<WrittenTest> skeleton() {
+    return report.written().stream().filter(each -> !each.requested()).findFirst();
+  }
+
+  private void printTests() {
+    terminal.section(
+        "Tests",
+        report.written().stream().filter(WrittenTest::requested).toList(),
+        each -> say("  - ", each.instructions()));
+  }
+
+  private void printGap(Gap gap, List<String> subjects) {
+    say(
+        "  - ",
+        gap.summary() + subjects.stream().distinct().collect(Collectors.joining("; ", " (", ")")));
+  }
+
+  private void printFinding(Finding finding, boolean inFull) {
     printName(finding);
     say("    ", finding.message());
-    report.conditions(finding).forEach(each -> say("    ", each));
-    printEvidence(finding, details || traces <= MOST_TRACES);
+    printEvidence(finding, inFull);
     say("    Fix: ", finding.fix());
+    if (!finding.equals(report.open(Certainty.FINDING).getLast())) {
+      terminal.line("");
+    }
   }
 
-  private void printQuestion(Finding question) {
+  private void printDoubt(Finding question) {
     printName(question);
     question.doubts().forEach(each -> say("    ", each));
-    report.conditions(question).forEach(each -> say("    ", each));
-    if (details) {
-      printEvidence(question, true);
-    } else {
-      question.differences().stream().limit(1).forEach(each -> say("    Differs: ", brief(each)));
-      say("    Trial: ", question.trials().getFirst());
-    }
-  }
-
-  private void printNote(Finding note) {
-    if (details) {
-      printQuestion(note);
-    } else {
-      say(
-          "  - ",
-          "%s: %s (%s)"
-              .formatted(note.trials().getFirst(), note.alarm().summary(), report.location(note)));
-      note.differences().stream().limit(1).forEach(each -> say("    Differs: ", brief(each)));
-    }
+    printEvidence(question, true);
   }
 
   private void printName(Finding finding) {
-    terminal.line("  " + oneLine(finding.id() + " (" + report.location(finding) + ")"));
+    String origin = finding.restsOnGeneratedRequests() ? " [generated]" : "";
+    terminal.line("  " + oneLine(finding.id() + " (" + report.location(finding) + ")" + origin));
   }
 
-  private void printEvidence(Finding finding, boolean trace) {
+  private void printEvidence(Finding finding, boolean inFull) {
+    report.conditions(finding).forEach(each -> say("    ", each));
     terminal.paragraphs(
         "    Differs: ",
-        first(finding.differences(), MOST_ITEMS).stream()
-            .map(each -> oneLine(brief(each)))
-            .toList());
-    say("    Trials: ", String.join("; ", first(finding.trials(), MOST_ITEMS)));
-    if (details) {
+        (inFull ? finding.differences() : first(finding.differences()))
+            .stream()
+                .map(each -> oneLine(inFull ? each : Words.shortened(each, TWO_LINES)))
+                .toList());
+    say("    Trials: ", String.join("; ", inFull ? finding.trials() : first(finding.trials())));
+    if (inFull) {
       say(
           "    From: ",
           finding.sightings().stream()
               .flatMap(each -> each.trial().tests().stream())
+              .map(test -> Trial.isGenerated(test) ? "generated requests" : test)
               .distinct()
               .collect(Collectors.joining(", ")));
     }
-    if (trace) {
-      terminal.lines("    ", finding.alarm().trace().lines().toList());
-    }
+    terminal.lines(
+        "    ", inFull ? finding.alarm().trace().lines().toList() : ShortTrace.of(finding.alarm()));
   }
 
-  /** Each kind of gap has its own limit, so that one does not displace the others. */
-  private List<String> gaps() {
-    List<String> lines = new ArrayList<>();
-    for (Gap.Kind kind : Gap.Kind.values()) {
-      List<Gap> all = report.gaps().stream().filter(each -> each.kind() == kind).toList();
-      int shown = details ? all.size() : Math.min(all.size(), MOST_ITEMS);
-      for (Gap gap : all.subList(0, shown)) {
-        // The reason for which tests did not run ends in the remedy.
-        boolean unrun = kind == Gap.Kind.TESTS_NOT_RUN;
-        List<String> subjects =
-            first(gap.subjects().stream().distinct().toList(), unrun ? MOST_NAMES : 2);
-        lines.add(
-            (unrun ? gap.summary() : brief(gap.summary()))
-                + " ("
-                + String.join("; ", subjects)
-                + ")");
-      }
-      int rest = all.stream().skip(shown).mapToInt(each -> each.subjects().size()).sum();
-      if (rest > 0) {
-        String reasons = Formatting.count(all.size() - shown, "other reason");
-        lines.add(kind.heading() + ": " + rest + " more, for " + reasons + ".");
-      }
-    }
-    return lines;
-  }
-
-  private List<String> first(List<String> all, int most) {
-    if (details || all.size() <= most + 1) {
+  private static List<String> first(List<String> all) {
+    if (all.size() <= MOST_ITEMS + 1) {
       return all;
     }
-    List<String> shown = new ArrayList<>(all.subList(0, most));
-    shown.add("and " + (all.size() - most) + " more");
+    List<String> shown = new ArrayList<>(all.subList(0, MOST_ITEMS));
+    shown.add("and " + (all.size() - MOST_ITEMS) + " more");
     return shown;
   }
 
-  private String brief(String text) {
-    return details ? text : Words.shortened(text, MOST_CHARACTERS);
+  private static String count(String heading, long count) {
+    return count == 0 ? "" : heading + ": " + count + ". ";
   }
 
   private void say(String head, String text) {

@@ -1,6 +1,7 @@
 package dev.synod.cli.hunt.report;
 
 import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import java.util.Collections;
@@ -73,6 +74,19 @@ record Sighting(Trial trial, Alarm alarm) {
 
   private static String ownMethod(Place place) {
     return LAMBDA.matcher(place.method()).replaceFirst("$1");
+  }
+
+  /** A place names its method without parameters, so only the lines tell overloads apart. */
+  boolean isInOtherOverloadThan(Sighting other) {
+    return hasOverload()
+        && other.hasOverload()
+        && alarm.places().stream()
+            .filter(each -> each.line() > 0 && method(each).equals(method()))
+            .noneMatch(other.alarm.places()::contains);
+  }
+
+  private boolean hasOverload() {
+    return operations().stream().anyMatch(name -> !name.equals(Operation.plainName(name)));
   }
 
   /** Whether both differ in a common table or target of effects. */

@@ -35,12 +35,14 @@ final class TestFiles {
   static final String SKELETON = "skeleton";
 
   private final Report report;
+  private final List<String> wanted;
   private final @Nullable Path chosen;
   private final Set<String> types = new HashSet<>();
   private final List<WrittenTest> written = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  private TestFiles(Report report, @Nullable Path chosen) {
+  private TestFiles(Report report, List<String> wanted, @Nullable Path chosen) {
+    this.wanted = wanted;
     this.report = report;
     this.chosen = chosen;
   }
@@ -52,15 +54,15 @@ final class TestFiles {
    * @param directory null for the one below the build directory
    */
   static Report write(Report report, List<String> wanted, @Nullable Path directory) {
-    TestFiles files = new TestFiles(report, directory);
-    files.writeTests(wanted);
+    TestFiles files = new TestFiles(report, wanted, directory);
+    files.writeTests();
     if (wanted.contains(SKELETON) || report.remedy().isPresent()) {
       files.writeSkeleton(wanted.contains(SKELETON));
     }
     return report.with(files.written, files.notes);
   }
 
-  private void writeTests(List<String> wanted) {
+  private void writeTests() {
     List<String> unknown = new ArrayList<>(wanted);
     unknown.removeAll(List.of(ALL, SKELETON));
     List<Finding> open = report.open(Alarm.Certainty.FINDING);
@@ -144,15 +146,16 @@ final class TestFiles {
           "choose the module of the application, because it may also belong in "
               + String.join(" or ", places.subList(1, places.size())));
     }
+    boolean requested = !subject.equals(SKELETON) || wanted.contains(SKELETON);
     Path target = report.result().project().resolve(destination);
     if (!Files.exists(target)) {
-      return new WrittenTest(subject, file, destination, todo);
+      return new WrittenTest(subject, file, destination, todo, requested);
     }
     if (Files.isSameFile(file, target)) {
-      return new WrittenTest(subject, file, "", todo);
+      return new WrittenTest(subject, file, "", todo, requested);
     }
     todo.addFirst("merge it with the file of that name");
-    return new WrittenTest(subject, file, destination, todo);
+    return new WrittenTest(subject, file, destination, todo, requested);
   }
 
   /** Each JVM names its tests without knowing the findings of the others. */

@@ -9,8 +9,10 @@ import java.util.List;
  * @param subject the ID of its finding, or {@link TestFiles#SKELETON}
  * @param destination where it belongs, relative to the project; empty if it is there already
  * @param todo what the user must complete or check
+ * @param requested false for a skeleton that the hunt offers by itself
  */
-record WrittenTest(String subject, Path file, String destination, List<String> todo) {
+record WrittenTest(
+    String subject, Path file, String destination, List<String> todo, boolean requested) {
 
   boolean isSkeleton() {
     return subject.equals(TestFiles.SKELETON);

@@ -77,11 +77,11 @@ class ReachTest {
     addDirectCall(RENAME, 10, Use.WROTE);
     addDirectCall(DEPOSIT, 20, Use.REFUSED);
     add(called(RENAME, Use.IDLE));
-    assertThat(report()).contains("could not be replayed", "The result is unknown");
+    assertThat(report("--details")).contains("could not be replayed", "The result is unknown");
 
     addTrial("Wallets.update", "Wallets.update");
 
-    assertThat(report())
+    assertThat(report("--details"))
         .startsWith(
             """
             Reached 1 of 2 write endpoints.
@@ -94,13 +94,40 @@ class ReachTest {
   }
 
   @Test
+  void aListenerIsReachedByTheTrialsOfItsPublisher() throws Exception {
+    add(
+        new Entry.Declared(
+            List.of(new Operation(Operation.Kind.LISTENER, "Fees.on", null, List.of()))));
+    add(new Entry.Notified("Fees.on", WITHDRAW));
+    assertThat(report()).contains("0 of 1 listener", "no operation that publishes its event");
+
+    addTrial(WITHDRAW, WITHDRAW);
+    assertThat(report()).contains("1 of 1 listener");
+  }
+
+  @Test
+  void aWriteOutsideAllCallsIsNamedUnlessItIsThatOfAKnownJob() throws Exception {
+    add(called(WITHDRAW, Use.WROTE), new Entry.StrayWrite(at("poll", 7), "wallet"));
+    addTrial(WITHDRAW, WITHDRAW);
+    for (String format : List.of("text", "json", "sarif", "markdown")) {
+      assertThat(report("--format", format))
+          .contains("bank.Wallets.poll (Wallets.java:7, table wallet)", "incomplete");
+    }
+
+    add(
+        new Entry.Declared(
+            List.of(new Operation(Operation.Kind.JOB, "Wallets.poll", at("poll", 5), List.of()))));
+    assertThat(report()).contains("0 of 1 job").doesNotContain("Wallets.java:7");
+  }
+
+  @Test
   void routesThatWriteNothingAreNamedAndOnlyAnUpdateAmongThemIsMissed() throws Exception {
     add(endpoints(RENAME, "ANY /list", "POST /auth/logout", "POST /login", "POST /tokens"));
     add(called(RENAME, Use.READ), called("ANY /list", Use.READ));
     add(called("POST /login", Use.WROTE), called("GET /visit", Use.WROTE));
     addTrial("POST /login", "GET /visit");
 
-    assertThat(report())
+    assertThat(report("--details"))
         .startsWith(
             """
             Reached 2 of 4 write endpoints.
@@ -121,7 +148,7 @@ class ReachTest {
     add(new Entry.Called(Operation.Kind.SERVICE, "Wallets.open", Use.REFUSED, TEST));
 
     for (String format : List.of("text", "json", "sarif", "markdown")) {
-      assertThat(report("--format", format))
+      assertThat(report("--details", "--format", format))
           .containsSubsequence("add one that succeeds", "Wallets.open")
           .containsSubsequence("calls of repositories", "@SpringBootTest", "bank.DaoTest")
           .doesNotContain("bank.WalletsTest");
@@ -132,40 +159,45 @@ class ReachTest {
   void writersOfOneTableThatNoContextHasPairedAreListed() throws Exception {
     add(new Entry.Wrote(WITHDRAW, List.of("wallet")), new Entry.Wrote(RENAME, List.of("wallet")));
     add(new Entry.Wrote(DEPOSIT, List.of("deposit")));
-    assertThat(report())
+    assertThat(report("--details"))
         .contains("1 trial not made", "different Spring contexts", WITHDRAW + " with " + RENAME);
 
     addTrial(RENAME, WITHDRAW);
-    assertThat(report()).doesNotContain("not made");
+    assertThat(report("--details")).doesNotContain("not made");
   }
 
   @Test
   void closedContextsAreBlamedOnlyIfTimeWasShort() throws Exception {
     add(new Entry.Closed(50_000), new Entry.Closed(70_000));
-    assertThat(report()).doesNotContain("@DirtiesContext");
+    assertThat(report("--details")).doesNotContain("@DirtiesContext");
 
     add(new Entry.Planned(List.of(race(WITHDRAW, WITHDRAW))));
-    assertThat(report()).contains("closed 2 contexts early", "took 2 minutes of the budget");
+    assertThat(report("--details"))
+        .contains("closed 2 contexts early", "took 2 minutes of the budget");
   }
 
   @Test
   void codeThatLeavesTheSimulationIsNamedIfThereAreTrials() throws Exception {
     add(new Entry.Unsimulated(Entry.Access.FILES, List.of("Uploads")));
-    assertThat(report()).doesNotContain("Uploads");
+    assertThat(report("--details")).doesNotContain("Uploads");
 
     addTrial(WITHDRAW, WITHDRAW);
-    assertThat(report()).contains("writes or deletes files (Uploads)").doesNotContain("gRPC");
+    assertThat(report("--details"))
+        .contains("writes or deletes files (Uploads)")
+        .doesNotContain("gRPC");
   }
 
   @Test
   void anEngineIsNamedOnceAndADriverOnlyAsTheProjectsIfItsBuildHasIt() throws Exception {
     add(new Entry.Schema("H2", false, false, List.of("MySQL", "Oracle")));
     add(new Entry.Schema("H2", true, false, List.of("MySQL", "Oracle")));
-    assertThat(report())
-        .containsOnlyOnce("The tests use H2")
+    assertThat(report("--details"))
+        .containsOnlyOnce("The trials use H2")
         .contains("Hibernate generated", "A library brings a driver for MySQL and Oracle.");
 
     Files.writeString(project.resolve("build.gradle"), "runtimeOnly 'com.mysql:mysql-connector-j'");
-    assertThat(report()).contains("project also has a driver for MySQL,").doesNotContain("Oracle");
+    assertThat(report("--details"))
+        .contains("project also has a driver for MySQL,")
+        .doesNotContain("Oracle");
   }
 }

@@ -67,6 +67,7 @@ class ReportTest {
   private Path project;
   private End end = End.COMPLETE;
   private int unfinished;
+  private int columns = 999;
 
   @BeforeEach
   void createTheProject(@TempDir Path directory) throws IOException {
@@ -97,7 +98,11 @@ class ReportTest {
     options.prepare(project);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Terminal terminal =
-        new Terminal(new PrintStream(out), System.err, Map.of("SYNOD_COLUMNS", "999"), false);
+        new Terminal(
+            new PrintStream(out),
+            System.err,
+            Map.of("SYNOD_COLUMNS", String.valueOf(columns)),
+            false);
     Path log = project.resolve("target/synod/hunt.log");
     List<String> notes = List.of("The build says this.");
     int status =
@@ -123,7 +128,7 @@ class ReportTest {
         tried(race(WITHDRAW, "POST /a")),
         new Entry.NotRun("bank.FeesTest", "The database cannot be cloned."));
 
-    assertThat(report().out())
+    assertThat(report("--details").out())
         .startsWith("Reached 1 of 3 write endpoints.")
         .contains("it changed nothing", "unless one that was not run does")
         .contains("1 test class not run: The database cannot be cloned.")
@@ -135,22 +140,26 @@ class ReportTest {
   void aTestWithoutADatabaseLeavesAGapOnlyIfNoTestHasOne() throws Exception {
     addWithdrawal();
     add(new Entry.NoDatabase("bank.JsonTest"));
-    assertThat(report().out()).contains("has no DataSource bean. (bank.JsonTest)", "incomplete");
+    assertThat(report("--details").out())
+        .contains("has no DataSource bean. (bank.JsonTest)", "incomplete");
 
     add(new Entry.Schema("H2", false, false, List.of()));
-    assertThat(report().out()).contains("which give no trials: 1.").doesNotContain("incomplete");
+    assertThat(report("--details").out())
+        .contains("which give no trials: 1.")
+        .doesNotContain("incomplete");
   }
 
   @Test
   void theResultIsUnknownIfMostTestsFailAndLittleIsReached() throws Exception {
-    assertThat(report().out()).contains("No test with a Spring context has run.");
+    assertThat(report("--details").out()).contains("No Spring context has started.");
     addWithdrawal();
     add(endpoints("POST /a", "POST /b"), new Entry.TestEnded("T#a", null));
     add(new Entry.TestEnded("T#b", "no row"));
     assertThat(report().status()).isZero();
 
     add(new Entry.TestEnded("T#c", "no row"));
-    assertThat(report().out()).contains("unknown, because most tests failed", "SYNOD_JAVA_HOME");
+    assertThat(report("--details").out())
+        .contains("unknown, because most tests failed", "SYNOD_JAVA_HOME");
     assertThat(report().status()).isEqualTo(3);
   }
 
@@ -168,7 +177,8 @@ class ReportTest {
             List.of(at("withdraw", 7)),
             null));
 
-    assertThat(report().out()).contains("It fails. (" + SOURCE + ":7)", "Differs: wallet id=1");
+    assertThat(report("--details").out())
+        .contains("It fails.", "(" + SOURCE + ":7)", "Differs: wallet id=1");
   }
 
   @Test
@@ -225,7 +235,7 @@ class ReportTest {
         new Entry.Called(Operation.Kind.SERVICE, "Wallets.open", Use.WROTE, TEST),
         tried(race("Wallets.open", "GET /wallets")));
 
-    Outcome outcome = report();
+    Outcome outcome = report("--details");
 
     assertThat(outcome.out())
         .startsWith(
@@ -311,7 +321,7 @@ class ReportTest {
     end = ended;
     unfinished = jvms;
 
-    assertThat(report().out())
+    assertThat(report("--details").out())
         .endsWith(summary + "\n")
         .contains("The build says this.", "hunt.log");
     assertThat(report().status()).isEqualTo(status);
@@ -334,8 +344,10 @@ class ReportTest {
                 Trials: POST /wallets/{id}/withdraw twice; POST /wallets/{id}/withdraw with PUT /wallets/{id}
             """
                 + Entries.TRACE.indent(4)
-                + "    Fix: Add a @Version column.\n",
-            "The tests use H2, with a schema that Hibernate generated or updated.",
+                + "    Fix: Add a @Version column.\n");
+    assertThat(report("--details").out())
+        .contains(
+            "The trials use H2, with a schema that Hibernate generated or updated.",
             "migrations that the tests do not run",
             "a fault that the serial orders share")
         .doesNotContain("unique key", "two instances");
@@ -390,12 +402,86 @@ class ReportTest {
     add(tried(race(WITHDRAW, DEPOSIT), alarm(Certainty.QUESTION, Symptom.RESPONSES)));
     assertThat(report().status()).isZero();
     assertThat(report().out())
-        .contains("Questions\n", "harmless unless", "Notes\n")
+        .contains("Questions\n", "harmless unless", "Notes: 1.")
         .doesNotContain("✗");
     assertThat(report("--strict").status()).isEqualTo(3);
 
     write(Settings.FILE, "accept: [{finding: 'hunt:*-question', reason: intended}]");
     assertThat(report("--strict").status()).isZero();
+  }
+
+  @Test
+  void oneFindingWithALongTraceFitsOnAScreen() throws Exception {
+    columns = 100;
+    String trace = Entries.TRACE.repeat(20);
+    List<Alarm.Step> steps =
+        new ArrayList<>(Collections.nCopies(50, new Alarm.Step("B", "select 1", "", false)));
+    steps.set(
+        3, new Alarm.Step("A", "select " + "a, ".repeat(99) + "b → 100", "Wallets.java:18", true));
+    steps.set(40, new Alarm.Step("A", "update wallet", "Wallets.java:19", true));
+    addWithdrawal(
+        new Alarm(
+            Certainty.FINDING,
+            Symptom.ROWS,
+            "",
+            "",
+            List.of(BALANCE),
+            trace,
+            LOST_UPDATE,
+            List.of(at("withdraw", 18)),
+            null,
+            steps));
+    for (int i = 0; i < 30; i++) {
+      add(
+          endpoints("POST /" + i),
+          new Entry.NotGenerated("POST /" + i, "they got status " + (400 + i)),
+          new Entry.TestEnded("T#t" + i, "failure " + i));
+    }
+
+    String out = report().out();
+
+    assertThat(out.lines()).hasSizeLessThanOrEqualTo(40).allMatch(line -> line.length() <= 100);
+    assertThat(out)
+        .containsSubsequence("✗ A │ select a,", "b → 100 │ Wallets.java:18", "✗ A │ update")
+        .contains(SOURCE + ":18", "(14 of 50 steps)", "Fix: Add a @Version");
+  }
+
+  @Test
+  void generatedRequestsReplaceFailedTestsAndAreNamedInEachFormat() throws Exception {
+    String generated = "bank.WalletsTest#" + Trial.GENERATED;
+    Trial pair = new Trial(Trial.Kind.RACE, List.of(WITHDRAW, DEPOSIT), 1, List.of(generated));
+    add(endpoints(WITHDRAW, DEPOSIT), tried(pair), new Entry.TestEnded(TEST, "no row"));
+    add(
+        new Entry.Declared(
+            List.of(new Operation(Operation.Kind.JOB, "Fees.run", null, List.of()))));
+    add(new Entry.Called(Operation.Kind.ENDPOINT, WITHDRAW, Use.WROTE, generated));
+    add(new Entry.Called(Operation.Kind.ENDPOINT, DEPOSIT, Use.READ, generated));
+    assertThat(report().status()).isZero();
+    assertThat(report().out())
+        .contains("1 of 2 write endpoints", "generated requests changed no row");
+
+    add(tried(pair, lostUpdate()), new Entry.NotGenerated(DEPOSIT, "they got status 403"));
+    for (String format : List.of("text", "json", "sarif", "markdown")) {
+      assertThat(report("--details", "--format", format).out())
+          .contains("Reached by generated requests", "found with generated requests", "status 403");
+    }
+    assertThat(json("json").findValuesAsString("generated"))
+        .containsExactly("false", "true", "false", "true");
+
+    add(called(WITHDRAW, Use.WROTE), tried(race(WITHDRAW, DEPOSIT), lostUpdate()));
+    assertThat(json("json").findValuesAsString("generated")).containsOnly("false");
+  }
+
+  @Test
+  void overloadsHaveTheirOwnIdsAndShareThePlainOne() throws Exception {
+    add(tried(race("Wallets.pay(Card)", "Wallets.pay(Card)"), lostUpdate(at("pay", 10))));
+    add(tried(race("Wallets.pay(Cash, int)", "Wallets.pay(Cash, int)"), lostUpdate(at("pay", 20))));
+    write(Settings.FILE, "accept: [{finding: 'hunt:Wallets.pay~Card:race', reason: rare}]");
+    assertThat(report().out())
+        .contains("hunt:Wallets.pay~Cash~int:race", "Findings: 1. Accepted: 1.");
+
+    write(Settings.FILE, "accept: [{finding: 'hunt:Wallets.pay:race', reason: rare}]");
+    assertThat(report().out()).contains("Accepted: 2.");
   }
 
   @Test
@@ -409,17 +495,19 @@ class ReportTest {
           new Entry.TestEnded("T#u" + i, "no bean"));
     }
 
-    assertThat(report().out().lines().filter(line -> line.contains("✗ select"))).hasSize(3);
+    assertThat(report().out().lines().filter(line -> line.contains("✗ select"))).hasSize(1);
     assertThat(report().out())
-        .contains("9 tests failed: no bean. (T#u0; T#u1; and 7 more)", "Failed tests: 18.")
-        .contains("Failed tests: 6 more, for 6 other reasons.", "hunt.txt")
-        .containsOnlyOnce("the driver's socketTimeout (9 trials)");
+        .contains("hunt:A.m8:race", "Failed tests: 18.", "Not checked: 1.", "hunt.txt")
+        .doesNotContain("no bean", "socketTimeout")
+        .containsOnlyOnce("Next: ");
     for (String all :
         List.of(
             report("--details").out(),
             Files.readString(project.resolve("target/synod/hunt.txt")))) {
       assertThat(all.lines().filter(line -> line.contains("✗ select"))).hasSize(9);
-      assertThat(all).contains("failure 8", "T#u8", TEST);
+      assertThat(all)
+          .contains("failure 8", "T#u8", TEST)
+          .containsOnlyOnce("the driver's socketTimeout (9 trials)");
     }
   }
 
@@ -434,20 +522,21 @@ class ReportTest {
         """;
     write(Settings.FILE, "accept:\n" + others);
     assertThat(report().status()).isEqualTo(1);
-    assertThat(report().out())
+    assertThat(report("--details").out())
         .contains("no finding has the ID hunt:gone:race")
         .doesNotContain("db:zone");
 
     String accepted = "accept:\n" + others + "  - finding: " + ID + "\n    reason: one user\n";
     write(Settings.FILE, accepted);
     assertThat(report().status()).isZero();
-    assertThat(report().out()).contains("Accepted\n  " + ID + ": one user", "No open findings");
+    assertThat(report("--details").out())
+        .contains("Accepted\n  " + ID + ": one user", "No open findings");
     assertThat(json("sarif").at("/runs/0/results/0/suppressions/0/justification").asString())
         .isEqualTo("one user");
 
     write(Settings.FILE, accepted + "    until: 2020-01-31\n");
     assertThat(report().status()).isEqualTo(1);
-    assertThat(report().out()).contains("expired on 2020-01-31");
+    assertThat(report("--details").out()).contains("expired on 2020-01-31");
 
     write("application.properties", "spring.datasource.url=jdbc:postgresql://db/bank");
     assertThat(Synod.run("review", project.toString()).out())

@@ -57,7 +57,11 @@ final class Alarms {
             : new Alarm.Anomaly(cause.title(), redaction.text(cause.story()), cause.fix()),
         places(account),
         // A test passes in spite of a doubt.
-        deviation.isViolation() ? test() : null);
+        deviation.isViolation() ? test() : null,
+        account.rows().stream()
+            .map(row ->
+                new Alarm.Step(row.thread(), redaction.text(row.text()), row.place(), row.marked()))
+            .toList());
   }
 
   /**

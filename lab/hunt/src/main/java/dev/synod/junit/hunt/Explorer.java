@@ -7,6 +7,7 @@ import dev.synod.junit.fault.Fault;
 import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Script;
+import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.writer.Reproduction;
@@ -183,6 +184,9 @@ final class Explorer {
     List<Caveat> typed = new ArrayList<>(passed.caveats());
     boolean limited = typed.removeIf(each -> each.kind() == Caveat.Kind.RUN_LIMIT);
     List<String> caveats = new ArrayList<>(typed.stream().map(Caveat::text).toList());
+    if (script.sources().stream().anyMatch(Traits::isPublishedEvent)) {
+      caveats.add("the loss or redelivery of an application event that a test publishes itself");
+    }
     if (limited) {
       caveats.add(
           script.faults().isEmpty()

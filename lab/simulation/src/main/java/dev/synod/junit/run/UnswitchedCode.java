@@ -40,13 +40,21 @@ public final class UnswitchedCode {
 
   /** Returns how the user passes options to the agent. In a hunt, the command installs it. */
   public static String agentOption(String options) {
-    return System.getProperty("synod.hunt", "").isBlank()
-        ? "-javaagent:synod-agent.jar=" + options
-        : "synod hunt -- -Dsynod.hunt.agent=" + options;
+    return isHunt()
+        ? "synod hunt -- -Dsynod.hunt.agent=" + options
+        : "-javaagent:synod-agent.jar=" + options;
+  }
+
+  private static boolean isHunt() {
+    return !System.getProperty("synod.hunt", "").isBlank();
   }
 
   /** Records that a thread changed what another one had changed last, in a class of this name. */
   public void add(String className, String memory, boolean isField) {
+    // A hunt looks for the application's races, and Spring's registries change in most trials.
+    if (!isField && className.startsWith("org.springframework.") && isHunt()) {
+      return;
+    }
     byClass
         .computeIfAbsent(className, unused -> new TreeMap<>())
         .merge(

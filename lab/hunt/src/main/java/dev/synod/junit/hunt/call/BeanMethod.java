@@ -1,7 +1,9 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.result.Operation;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 import org.springframework.core.annotation.MergedAnnotations;
 
 /**
@@ -10,13 +12,39 @@ import org.springframework.core.annotation.MergedAnnotations;
  * @param bean the name of the bean
  * @param type by which the application knows the bean: its interface or its class
  * @param method the one in the bean's class, with its annotations and the names of its parameters
+ * @param name that of the operation, such as {@code Wallets.withdraw} or {@code Stock.take(Nuts)}
  */
 @Internal
-public record BeanMethod(String bean, Class<?> type, Method method) {
+public record BeanMethod(String bean, Class<?> type, Method method, String name, Trigger trigger) {
 
-  /** Returns the name of the operation, such as {@code Wallets.withdraw}. */
-  public String name() {
-    return type.getSimpleName() + "." + method.getName();
+  /** What makes the application run a method. */
+  public enum Trigger {
+    CALL,
+    MESSAGE,
+    EVENT,
+    SCHEDULE
+  }
+
+  /** Creates a service method that has no namesake. */
+  public BeanMethod(String bean, Class<?> type, Method method) {
+    this(bean, type, method, type.getSimpleName() + "." + method.getName(), Trigger.CALL);
+  }
+
+  /** Returns the kind of the operation. */
+  public Operation.Kind kind() {
+    return switch (trigger) {
+      case CALL -> Operation.Kind.SERVICE;
+      case MESSAGE, EVENT -> Operation.Kind.LISTENER;
+      case SCHEDULE -> Operation.Kind.JOB;
+    };
+  }
+
+  /** Returns whether the method or its class declares a transaction or a thread to run in. */
+  public boolean declaresTransactionOrThread() {
+    return Stream.of(method, method.getDeclaringClass(), type)
+        .flatMap(each ->
+            MergedAnnotations.from(each, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream())
+        .anyMatch(each -> each.getType().getSimpleName().matches("Transactional|Async"));
   }
 
   /** Returns whether a method has the starter's {@code @Recurring}, which is not a dependency. */

@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.outcome.KeyNames;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -58,6 +59,8 @@ public record IdempotencyKey(String name, boolean certain) {
         && Arrays.stream(System.getProperty(PROPERTY, "").split(",", -1))
             .map(String::strip)
             .anyMatch(each ->
-                each.equalsIgnoreCase(name) || each.equalsIgnoreCase(operation + ":" + name));
+                each.equalsIgnoreCase(name)
+                    || each.equalsIgnoreCase(operation + ":" + name)
+                    || each.equalsIgnoreCase(Operation.plainName(operation) + ":" + name));
   }
 }

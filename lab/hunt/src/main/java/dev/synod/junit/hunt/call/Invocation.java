@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Call.Substitution;
+import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Instance;
@@ -74,7 +75,7 @@ public final class Invocation {
 
   /** Returns the invocation with the secrets of its recorded reply. */
   public Invocation answered(Reply reply) {
-    Set<String> secrets = Secrets.in(target.name(), reply, List.of());
+    Set<String> secrets = Secrets.in(Operation.plainName(target.name()), reply, List.of());
     return new Invocation(wiring, target, arguments, caller, secrets);
   }
 

@@ -7,9 +7,19 @@ import dev.synod.junit.spring.Instance;
 import java.util.Optional;
 import java.util.Set;
 
-/** A call that a test makes directly, of a service or a controller. */
+/**
+ * A call of a service, a controller or a listener of application events, which a trial repeats
+ * through the proxy of the bean.
+ *
+ * @param published whether the test has published an event, instead of calling the method itself
+ */
 @Internal
-public record ServiceCall(Invocation invocation) implements Call {
+public record ServiceCall(Invocation invocation, boolean published) implements Call {
+
+  /** Creates a call that a test makes directly. */
+  public ServiceCall(Invocation invocation) {
+    this(invocation, false);
+  }
 
   @Override
   public String name() {
@@ -18,7 +28,7 @@ public record ServiceCall(Invocation invocation) implements Call {
 
   @Override
   public Operation.Kind kind() {
-    return Operation.Kind.SERVICE;
+    return invocation.target().kind();
   }
 
   @Override
@@ -28,7 +38,7 @@ public record ServiceCall(Invocation invocation) implements Call {
 
   @Override
   public ServiceCall with(Substitution substitution) {
-    return new ServiceCall(invocation.with(substitution));
+    return new ServiceCall(invocation.with(substitution), published);
   }
 
   @Override

@@ -99,7 +99,10 @@ public final class Planner {
     } else if (call.idempotencyKey().filter(key -> key.certain()).isEmpty()) {
       offer("twice " + path, Priority.REPETITION, twice, false);
     }
-    offer("fault " + path, Priority.FAULT, Scripts.crash(recorded), false);
+    // Whether an event survives a crash depends on its publisher, for which the test stands in.
+    if (!Traits.isPublishedEvent(recorded)) {
+      offer("fault " + path, Priority.FAULT, Scripts.crash(recorded), false);
+    }
   }
 
   private void addWithinTest(Recorded earlier, Recorded later) {

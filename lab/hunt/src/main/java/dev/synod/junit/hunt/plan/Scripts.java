@@ -7,7 +7,6 @@ import dev.synod.junit.hunt.call.IdempotencyKey;
 import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.partner.Doubt;
-import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Trial;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,10 +171,15 @@ public final class Scripts {
               + ofPartner.get().reason()
               + ". Replace its client with an in-memory fake to find out.");
     }
+    if (Traits.joinedPublisher(recorded)) {
+      return Optional.of(
+          "The listener ran without the transaction of its publisher, which may prevent this. Call"
+              + " the publishing operation in a test to find out.");
+    }
     if (kind == Trial.Kind.REFUSAL && !Traits.throwsCheckedException(recorded)) {
       return Optional.of("This is harmless if the rows only record the attempt.");
     }
-    if (kind == Trial.Kind.RETRY && recorded.call().kind() != Operation.Kind.LISTENER) {
+    if (kind == Trial.Kind.RETRY && !(recorded.call() instanceof ListenerCall)) {
       return recorded
           .call()
           .idempotencyKey()

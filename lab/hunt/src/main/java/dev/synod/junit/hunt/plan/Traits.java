@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.ServiceCall;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import java.util.Collections;
@@ -28,6 +29,19 @@ public final class Traits {
       return Entry.Use.IDLE;
     }
     return changes(recorded) ? Entry.Use.WROTE : Entry.Use.READ;
+  }
+
+  /** Returns whether the call is that of a listener, for an event that the test has published. */
+  public static boolean isPublishedEvent(Recorded recorded) {
+    return recorded.call() instanceof ServiceCall call && call.published();
+  }
+
+  /** Whether a listener had only the transaction of its publisher, which a trial lacks. */
+  static boolean joinedPublisher(Recorded recorded) {
+    return recorded.inTestTransaction()
+        && recorded.call() instanceof ServiceCall call
+        && call.published()
+        && !call.invocation().target().declaresTransactionOrThread();
   }
 
   static boolean writes(Recorded recorded) {

@@ -2,12 +2,12 @@ package dev.synod.junit.hunt.record;
 
 import dev.synod.agent.hooks.CallHooks;
 import dev.synod.junit.hunt.call.BeanMethod;
+import dev.synod.junit.hunt.call.BeanMethod.Trigger;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.Invocation;
 import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.call.ServiceCall;
-import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.outcome.Reply;
 import java.lang.StackWalker.Option;
@@ -50,7 +50,6 @@ final class BeanCalls {
     OpenCall enclosing = recording.enclosing();
     if (enclosing != null) {
       enclosing.uses(bean);
-      return null;
     }
     Optional<String> name = recording.context().wiring().nameOf(bean);
     if (name.isEmpty()) {
@@ -70,14 +69,20 @@ final class BeanCalls {
     if (target == null) {
       return null;
     }
-    Operation.Kind kind = Operations.kindOf(target.method());
-    boolean direct = isCalledByTest(bean, target.method());
-    if (!direct && kind != Operation.Kind.LISTENER) {
+    boolean event = target.trigger() == Trigger.EVENT;
+    boolean outermost = recording.enclosing() == null;
+    boolean direct = outermost && isCalledByTest(bean, target.method());
+    boolean published = outermost && event && !direct && isWithinTest();
+    if (!direct && !published && !(outermost && target.trigger() == Trigger.MESSAGE)) {
+      if (event) {
+        recording.notifies(target.name());
+      }
       return null;
     }
     OpenCall open =
         recording.begin(
-            target.name(), direct ? TestRecording.Origin.TEST : TestRecording.Origin.BROKER);
+            target.name(),
+            direct || published ? TestRecording.Origin.TEST : TestRecording.Origin.BROKER);
     if (open == null) {
       return null;
     }
@@ -91,25 +96,25 @@ final class BeanCalls {
           Reply now = thrown == null ? replyOf(result) : Reply.thrown(thrown);
           return () -> {
             Reply reply = result instanceof Future ? replyOf(result) : now;
-            Call call = invocation == null ? null : callOf(kind, invocation.answered(reply));
+            Call call = invocation == null ? null : callOf(invocation.answered(reply), published);
             Place handler =
                 AnnotatedElementUtils.hasAnnotation(Operations.classOf(bean), Controller.class)
                     ? Places.of(target.method())
                     : null;
-            return new OpenCall.Summary(kind, target.name(), reply, call, handler);
+            return new OpenCall.Summary(target.kind(), target.name(), reply, call, handler);
           };
         });
   }
 
-  private Call callOf(Operation.Kind kind, Invocation invocation) {
-    return switch (kind) {
-      case LISTENER ->
+  private Call callOf(Invocation invocation, boolean published) {
+    return switch (invocation.target().trigger()) {
+      case MESSAGE ->
           new ListenerCall(
               invocation,
               Listeners.destinations(
                   invocation.target().method(), recording.context().wiring().context()));
-      case JOB -> new JobCall(invocation);
-      case SERVICE, ENDPOINT -> new ServiceCall(invocation);
+      case SCHEDULE -> new JobCall(invocation);
+      case CALL, EVENT -> new ServiceCall(invocation, published);
     };
   }
 
@@ -137,6 +142,14 @@ final class BeanCalls {
             .findFirst()
             .filter(frame -> isOfTest(frame.getDeclaringClass()))
             .isPresent());
+  }
+
+  /** Any number of frames of a multicaster or a commit may lie between a test and a listener. */
+  private boolean isWithinTest() {
+    return STACK.walk(frames ->
+        frames
+            .filter(frame -> !PLUMBING.matcher(frame.getClassName()).matches())
+            .anyMatch(frame -> isOfTest(frame.getDeclaringClass())));
   }
 
   /** The application's beans may be among the test classes. */

@@ -94,7 +94,7 @@ final class HttpRecording {
                 visit,
                 dispatcher,
                 route.handler(),
-                Secrets.in(route.name(), reply, replyHeaders));
+                Secrets.in(Operation.plainName(route.name()), reply, replyHeaders));
     return new OpenCall.Summary(Operation.Kind.ENDPOINT, route.name(), reply, call, null);
   }
 }

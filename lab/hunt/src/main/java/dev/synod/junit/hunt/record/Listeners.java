@@ -19,12 +19,6 @@ final class Listeners {
 
   private Listeners() {}
 
-  static boolean isListener(Method method) {
-    return annotations(method, "(Kafka|Rabbit|Jms)Listener|(Kafka|Rabbit)Handler")
-        .findAny()
-        .isPresent();
-  }
-
   /** Returns the topics and queues of a listener, except those that it gives by a pattern. */
   static List<String> destinations(Method method, ConfigurableApplicationContext context) {
     String listener = "(Kafka|Rabbit|Jms)Listener";
@@ -77,7 +71,8 @@ final class Listeners {
   }
 
   /** Returns the annotations of Spring whose simple names match, including inherited ones. */
-  static Stream<? extends MergedAnnotation<?>> annotations(AnnotatedElement element, String names) {
+  private static Stream<? extends MergedAnnotation<?>> annotations(
+      AnnotatedElement element, String names) {
     return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream()
         .filter(each ->
             each.getType().getName().matches("org\\.springframework\\..*\\.(" + names + ")"));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -53,6 +54,7 @@ final class OpenCall {
   private final Thread thread = Thread.currentThread();
   private final boolean inTransaction = TestTransaction.isActive();
   private final Queue<ObservedStatement> statements = new ConcurrentLinkedQueue<>();
+  private final Set<String> listeners = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final BackgroundWork background;
   private final Partners.Recording partnerRecording;
@@ -126,6 +128,13 @@ final class OpenCall {
 
   void executes(ObservedStatement statement) {
     statements.add(statement);
+  }
+
+  /** Takes note of a listener of application events that runs as a part of this call. */
+  void notifies(String listener) {
+    if (!listener.equals(key)) {
+      listeners.add(listener);
+    }
   }
 
   /** Takes note of an object that the call uses, in case that it answers without SQL. */
@@ -221,6 +230,9 @@ final class OpenCall {
       if (reason != null && !idle) {
         journal.add(new Entry.Omitted(result.name(), reason));
       }
+    }
+    if (result.reply().succeeded()) {
+      listeners.forEach(listener -> journal.add(new Entry.Notified(listener, result.name())));
     }
     Place handler = result.handler();
     if (handler != null) {

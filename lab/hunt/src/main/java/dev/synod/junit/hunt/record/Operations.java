@@ -1,8 +1,10 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.call.BeanMethod;
+import dev.synod.junit.hunt.call.BeanMethod.Trigger;
 import dev.synod.junit.hunt.call.Wiring;
 import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Mocks;
 import java.lang.reflect.Method;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.asm.Type;
@@ -23,6 +27,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.stereotype.Repository;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The methods of a context's beans that are operations of the application. */
 final class Operations {
@@ -33,20 +38,16 @@ final class Operations {
   private final Wiring wiring;
   private final MainClasses main;
   private final Map<String, Optional<BeanMethod>> methods = new ConcurrentHashMap<>();
+  private final EntryPoints entryPoints;
+  private final Supplier<List<Class<?>>> components;
+  private final Supplier<List<Class<?>>> beanClasses;
 
   Operations(Wiring wiring, MainClasses main) {
     this.wiring = wiring;
     this.main = main;
-  }
-
-  static Operation.Kind kindOf(Method method) {
-    if (Listeners.isListener(method)) {
-      return Operation.Kind.LISTENER;
-    }
-    return Listeners.annotations(method, "Scheduled").findAny().isPresent()
-            || BeanMethod.isRecurring(method)
-        ? Operation.Kind.JOB
-        : Operation.Kind.SERVICE;
+    this.entryPoints = new EntryPoints(wiring.context());
+    this.components = SingletonSupplier.of(() -> main.scan(wiring.context()))::obtain;
+    this.beanClasses = SingletonSupplier.of(() -> beanClasses(wiring, main))::obtain;
   }
 
   /**
@@ -74,8 +75,40 @@ final class Operations {
         .findFirst()
         .map(BridgeMethodResolver::findBridgedMethod)
         .filter(method -> main.has(method.getDeclaringClass()))
-        .filter(method -> kindOf(method) != Operation.Kind.SERVICE || isService(type, method))
-        .map(method -> new BeanMethod(name, knownAs(type, method), method));
+        .map(method -> describe(name, type, method))
+        .filter(found -> found.trigger() != Trigger.CALL || isService(type, found.method()));
+  }
+
+  private BeanMethod describe(String bean, Class<?> type, Method method) {
+    Class<?> known = knownAs(type, method);
+    String owner =
+        hasNamesake(known, method) ? known.getName().replace('$', '.') : known.getSimpleName();
+    String name = owner + "." + OperationNames.ofMethod(type, method);
+    return new BeanMethod(bean, known, method, name, entryPoints.triggerOf(type, method));
+  }
+
+  /** Includes the components that a slice lacks, so that all contexts agree on a name. */
+  private boolean hasNamesake(Class<?> known, Method method) {
+    Stream<Class<?>> types = beanClasses.get().stream();
+    try {
+      types = Stream.concat(types, components.get().stream());
+    } catch (RuntimeException | LinkageError unscannable) {
+      // The report names this failure as a gap in the list of operations.
+    }
+    return types
+        .filter(type -> type.getName().contains(known.getSimpleName()))
+        .filter(type -> ClassUtils.hasAtLeastOneMethodWithName(type, method.getName()))
+        .map(type -> knownAs(type, method))
+        .anyMatch(other -> other != known && other.getSimpleName().equals(known.getSimpleName()));
+  }
+
+  private static List<Class<?>> beanClasses(Wiring wiring, MainClasses main) {
+    var factory = wiring.context().getBeanFactory();
+    return Stream.of(factory.getBeanDefinitionNames())
+        .flatMap(name -> Stream.ofNullable(factory.getSingleton(name)))
+        .<Class<?>>map(Operations::classOf)
+        .filter(main::has)
+        .toList();
   }
 
   static Class<?> classOf(Object bean) {
@@ -83,14 +116,18 @@ final class Operations {
     return type.getName().contains("$MockitoMock$") ? type.getSuperclass() : type;
   }
 
-  /** Tests use repositories for their set-up. */
   private static boolean isService(Class<?> type, Method method) {
     return !Modifier.isProtected(method.getModifiers())
         && !ReflectionUtils.isObjectMethod(method)
-        && !AnnotatedElementUtils.hasAnnotation(type, Repository.class)
         && !AnnotatedElementUtils.hasAnnotation(type, Configuration.class)
-        && !Members.is(type, "org.springframework.data.repository.Repository")
-        && !type.getSimpleName().matches(".*(Repository|Dao|DAO)(Impl)?");
+        && !isRepository(type);
+  }
+
+  /** Tests use repositories for their set-up. */
+  static boolean isRepository(Class<?> type) {
+    return AnnotatedElementUtils.hasAnnotation(type, Repository.class)
+        || Members.is(type, "org.springframework.data.repository.Repository")
+        || type.getSimpleName().matches(".*(Repository|Dao|DAO)(Impl)?");
   }
 
   /** An interface names the operation if it stands for this class alone. */
@@ -113,38 +150,51 @@ final class Operations {
     if (RecordedContext.SERVLETS) {
       all.addAll(Routes.of(wiring.context(), main));
     }
-    var factory = wiring.context().getBeanFactory();
-    for (String name : factory.getBeanDefinitionNames()) {
-      Object bean = factory.getSingleton(name);
-      if (bean != null && main.has(classOf(bean))) {
-        all.addAll(listenersAndJobs(classOf(bean)));
-      }
-    }
+    beanClasses.get().forEach(type -> all.addAll(listenersAndJobs(type)));
     return all;
   }
 
   /** Returns those of the whole application, of which a slice has only some. */
   List<Operation> scanned() {
     List<Operation> all = new ArrayList<>();
-    for (Class<?> type : main.scan(wiring.context())) {
+    for (Class<?> type : components.get()) {
       all.addAll(listenersAndJobs(type));
       if (WEB) {
         all.addAll(Endpoints.of(type, wiring.context().getEnvironment()));
       }
     }
-    return all;
+    return all.stream().map(each -> distinguished(each, all)).toList();
+  }
+
+  /** Adds the handler to the name of a scanned endpoint whose route has several. */
+  private Operation distinguished(Operation operation, List<Operation> all) {
+    Place place = operation.place();
+    if (place == null
+        || all.stream()
+            .noneMatch(
+                each -> each.name().equals(operation.name()) && !place.equals(each.place()))) {
+      return operation;
+    }
+    Class<?> type = ClassUtils.resolveClassName(place.type(), wiring.context().getClassLoader());
+    return OperationNames.methodsOf(type).stream()
+        .filter(method ->
+            operation.kind() == Operation.Kind.ENDPOINT && Places.of(method).equals(place))
+        .map(handler -> operation.named(OperationNames.ofSharedRoute(operation.name(), handler)))
+        .findFirst()
+        .orElse(operation);
   }
 
   private List<Operation> listenersAndJobs(Class<?> type) {
-    return Arrays.stream(
-            ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
-        .filter(method -> kindOf(method) != Operation.Kind.SERVICE)
-        .map(method ->
+    return OperationNames.methodsOf(type).stream()
+        .filter(method -> main.has(method.getDeclaringClass()) || !method.isDefault())
+        .filter(method -> entryPoints.triggerOf(type, method) != Trigger.CALL)
+        .map(method -> describe("", type, method))
+        .map(found ->
             new Operation(
-                kindOf(method),
-                new BeanMethod("", knownAs(type, method), method).name(),
-                Places.of(method),
-                Arrays.stream(method.getParameters())
+                found.kind(),
+                found.name(),
+                Places.of(found.method()),
+                Arrays.stream(found.method().getParameters())
                     .map(each ->
                         new Operation.Input(
                             Operation.Source.ARGUMENT,

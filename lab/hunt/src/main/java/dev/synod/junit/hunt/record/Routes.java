@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.AntPathMatcher;
@@ -37,15 +38,22 @@ final class Routes {
           .getHandlerMethods()
           .forEach((info, handler) -> {
             if (main.has(handler.getBeanType())) {
-              all.addAll(
-                  Endpoints.of(
+              Endpoints.of(
                       handler.getBeanType(),
                       handler.getMethod(),
                       info.getMethodsCondition().getMethods(),
                       patternOf(info),
                       info.getConsumesCondition().getConsumableMediaTypes().stream()
                           .map(Object::toString)
-                          .toList()));
+                          .toList())
+                  .forEach(each ->
+                      all.add(
+                          each.named(
+                              nameOf(
+                                  each.name().split(" ", 2)[0],
+                                  info,
+                                  handler.getMethod(),
+                                  context))));
             }
           });
     }
@@ -56,6 +64,34 @@ final class Routes {
   private static List<RequestMappingHandlerMapping> mappings(
       ConfigurableApplicationContext context) {
     return List.copyOf(context.getBeansOfType(RequestMappingHandlerMapping.class).values());
+  }
+
+  /** Returns the name of an endpoint, with its handler if another one has the same route. */
+  static String nameOf(
+      String verb,
+      RequestMappingInfo info,
+      Method handler,
+      ConfigurableApplicationContext context) {
+    String route = verb + " " + patternOf(info);
+    // The handlers of Spring Data REST are one operation for each repository.
+    boolean shared =
+        !route.contains("/{repository}")
+            && handlers(verb, context)
+                .filter(each -> patternOf(each.getKey()).equals(patternOf(info)))
+                .anyMatch(each -> !each.getValue().getMethod().equals(handler));
+    return shared ? OperationNames.ofSharedRoute(route, handler) : route;
+  }
+
+  private static Stream<Map.Entry<RequestMappingInfo, HandlerMethod>> handlers(
+      String verb, ConfigurableApplicationContext context) {
+    return mappings(context).stream()
+        .flatMap(mapping -> mapping.getHandlerMethods().entrySet().stream())
+        .filter(each -> {
+          var verbs = each.getKey().getMethodsCondition().getMethods();
+          return verbs.isEmpty()
+              ? verb.equals(Endpoints.ANY)
+              : verbs.stream().anyMatch(own -> own.name().equals(verb));
+        });
   }
 
   /** The paths of one mapping are one operation. */
@@ -83,7 +119,8 @@ final class Routes {
             && each.getValue().getMethod().equals(method)
             && info.getPatternValues().contains(pattern)) {
           boolean any = info.getMethodsCondition().isEmpty();
-          String name = (any ? Endpoints.ANY : verb) + " " + patternOf(info);
+          String name =
+              nameOf(any ? Endpoints.ANY : verb, info, each.getValue().getMethod(), context);
           return new Taken(resolve(name, request), resolve(pattern, request), method);
         }
       }
@@ -105,10 +142,8 @@ final class Routes {
   /** A request that a filter refuses should still count against the endpoint that it was for. */
   private static Taken guess(String verb, String path, ConfigurableApplicationContext context) {
     AntPathMatcher matcher = new AntPathMatcher();
-    return mappings(context).stream()
-        .flatMap(mapping -> mapping.getHandlerMethods().keySet().stream())
-        .filter(info ->
-            info.getMethodsCondition().getMethods().stream().anyMatch(m -> m.name().equals(verb)))
+    return handlers(verb, context)
+        .map(Map.Entry::getKey)
         .flatMap(info ->
             info.getPatternValues().stream()
                 .filter(pattern -> !pattern.contains("{*") && matcher.match(pattern, path))

@@ -1,6 +1,9 @@
 package dev.synod.junit.hunt.record;
 
+import dev.synod.junit.hunt.record.StrayWrites.Writer;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.jdbc.ObservedStatement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +54,7 @@ final class TestRecording {
   private final List<OpenCall> calls = new ArrayList<>();
   private final Map<String, Integer> counts = new HashMap<>();
   private final Set<String> problems = ConcurrentHashMap.newKeySet();
+  private final Set<Entry.StrayWrite> strayWrites = ConcurrentHashMap.newKeySet();
   private @Nullable MockMvcCalls requests;
   private volatile @Nullable OpenCall open;
   private volatile @Nullable OpenCall latest;
@@ -162,15 +166,38 @@ final class TestRecording {
   }
 
   /** Work in other threads belongs to the latest call, unless a scheduler has started it. */
-  void executes(ObservedStatement statement) {
+  private @Nullable OpenCall owner() {
     OpenCall call = enclosing();
-    if (call == null && !Thread.currentThread().equals(testThread) && !isScheduled()) {
-      call = latest;
+    return call == null && !Thread.currentThread().equals(testThread) && !isScheduled()
+        ? latest
+        : call;
+  }
+
+  /** A listener of application events runs, but not as a call of its own. */
+  void notifies(String listener) {
+    OpenCall call = owner();
+    if (call != null) {
+      call.notifies(listener);
     }
+  }
+
+  void executes(ObservedStatement statement) {
+    OpenCall call = owner();
+    Writer writer;
     if (call != null) {
       call.executes(statement);
+      writer = Writer.AFTER_CALL;
     } else if (Thread.currentThread().equals(testThread)) {
       executedSetUp = true;
+      writer = Writer.TEST;
+    } else {
+      writer = isScheduled() ? Writer.SCHEDULER : Writer.UNKNOWN;
+    }
+    if ((call == null || !call.equals(open)) && !statement.writes().isEmpty()) {
+      Place entry = guarded(() -> StrayWrites.entryOf(writer, context.main()).orElse(null));
+      if (entry != null) {
+        statement.writes().forEach(table -> strayWrites.add(new Entry.StrayWrite(entry, table)));
+      }
     }
   }
 
@@ -200,7 +227,8 @@ final class TestRecording {
         journal.add(new Entry.Omitted(test, "a call was not recorded, because it did not finish"));
       }
     }
-    if (executedSetUp && !reported) {
+    strayWrites.forEach(journal::add);
+    if (executedSetUp && !reported && !Trial.isGenerated(test)) {
       journal.add(new Entry.OnlySetUp(test.split("#", 2)[0]));
     }
     for (String problem : problems) {

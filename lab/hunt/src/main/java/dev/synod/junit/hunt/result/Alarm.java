@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param places the code of the request at fault, beginning with the most likely cause; without an
  *     anomaly, that of all requests
  * @param test null if a test would pass, as it does in spite of a doubt
+ * @param steps the rows of the trace; empty if the trace is no table
  */
 @Internal
 public record Alarm(
@@ -26,7 +27,8 @@ public record Alarm(
     String trace,
     @Nullable Anomaly anomaly,
     List<Place> places,
-    @Nullable Test test)
+    @Nullable Test test,
+    List<Step> steps)
     implements Serializable {
 
   /** How sure the hunt is that this is a fault. Only a finding fails the command. */
@@ -83,9 +85,32 @@ public record Alarm(
   public record Source(String type, String beside, String text, List<String> todo)
       implements Test {}
 
+  /**
+   * A row of the trace.
+   *
+   * @param marked whether it is a part of the anomaly
+   */
+  public record Step(String thread, String text, String place, boolean marked)
+      implements Serializable {}
+
+  /** Creates an alarm whose trace is plain text. */
+  public Alarm(
+      Certainty certainty,
+      Symptom symptom,
+      String summary,
+      String doubt,
+      List<Change> changes,
+      String trace,
+      @Nullable Anomaly anomaly,
+      List<Place> places,
+      @Nullable Test test) {
+    this(certainty, symptom, summary, doubt, changes, trace, anomaly, places, test, List.of());
+  }
+
   /** Copies the lists. */
   public Alarm {
     changes = List.copyOf(changes);
     places = List.copyOf(places);
+    steps = List.copyOf(steps);
   }
 }

@@ -33,6 +33,16 @@ public sealed interface Entry extends Serializable {
    */
   record NotGenerated(String operation, String reason) implements Entry {}
 
+  /** An operation has published an application event, for which a listener has run. */
+  record Notified(String listener, String operation) implements Entry {}
+
+  /**
+   * A table was written during a test, but neither in a recorded call nor as set-up.
+   *
+   * @param entry the outermost frame of the application, or else of a library
+   */
+  record StrayWrite(Place entry, String table) implements Entry {}
+
   /** A call that can be repeated has written these tables. */
   record Wrote(String operation, List<String> tables) implements Entry {}
 

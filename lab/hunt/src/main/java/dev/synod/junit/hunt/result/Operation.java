@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A way into the application.
  *
- * @param name such as {@code POST /orders/{id}} or {@code Wallets.withdraw}
+ * @param name such as {@code POST /orders/{id}} or {@code Wallets.withdraw}, which identifies the
+ *     operation; see {@link #plainName}
  * @param place its method; null if a library implements it
  * @param inputs what a call has to supply
  */
@@ -46,5 +47,20 @@ public record Operation(Kind kind, String name, @Nullable Place place, List<Inpu
   /** Copies the inputs. */
   public Operation {
     inputs = List.copyOf(inputs);
+  }
+
+  /** Returns the same operation under another name. */
+  public Operation named(String other) {
+    return new Operation(kind, other, place, inputs);
+  }
+
+  /**
+   * Returns a name without the parts that tell it from its namesakes: the package and the
+   * parameters in {@code shop.Stock.take(Nuts)}, or the handler in {@code POST /a (Api.cancel)}.
+   */
+  public static String plainName(String name) {
+    return name.contains("/")
+        ? name.replaceFirst(" \\(.*\\)$", "")
+        : name.replaceFirst("\\(.*", "").replaceFirst("^.*\\.(?=[^.]+\\.)", "");
   }
 }

@@ -23,8 +23,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.support.Acknowledgment;
@@ -39,7 +41,9 @@ import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.stereotype.Repository;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -187,6 +191,51 @@ class Kiosk {
     }
   }
 
+  record Delivered(String item) {}
+
+  record Ordered(String item) {}
+
+  record Paid(String item) {}
+
+  @Service
+  static class Shelves {
+    @Autowired Ledger ledger;
+    @Autowired ApplicationEventPublisher events;
+
+    public void order(String item) {
+      events.publishEvent(new Ordered(item));
+    }
+
+    @Async
+    @EventListener
+    public void on(Delivered event) {
+      ledger.write("delivered " + event.item());
+    }
+
+    @EventListener
+    public void on(Ordered event) {
+      ledger.write("ordered " + event.item());
+    }
+
+    @TransactionalEventListener
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void on(Paid event) {
+      ledger.write("paid " + event.item());
+    }
+
+    /** Returns work for a thread of which Spring knows nothing. */
+    public Runnable poller() {
+      return () -> ledger.write("polled");
+    }
+  }
+
+  interface Annex {
+    @Service
+    class Shelves {
+      public void order() {}
+    }
+  }
+
   @RestController
   @RequestMapping("/kiosk")
   static class Counter {
@@ -242,6 +291,16 @@ class Kiosk {
       String cart = known == null ? UUID.randomUUID().toString() : known;
       response.addCookie(new Cookie("cart", cart));
       return ledger.write(cart);
+    }
+
+    @PutMapping(path = "/shutter", params = "up")
+    String raise() {
+      return ledger.write("up");
+    }
+
+    @PutMapping("/shutter")
+    String lower() {
+      return ledger.write("down");
     }
 
     @GetMapping("/hours")

@@ -48,6 +48,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
@@ -294,6 +295,79 @@ class RecordingTest {
   }
 
   @Test
+  void eachOverloadOfAListenerMeetsItselfForAnEventThatTheTestPublishes() throws Throwable {
+    record(() -> {
+      beans.publishEvent(new Kiosk.Delivered("hat"));
+      beans
+          .getBean(TransactionTemplate.class)
+          .executeWithoutResult(transaction -> {
+            beans.publishEvent(new Kiosk.Paid("cap"));
+            beans.publishEvent(new Kiosk.Ordered("tie"));
+          });
+    });
+    Planner planner = new Planner();
+    calls.forEach(planner::add);
+
+    assertThat(others).isEmpty();
+    assertThat(planner.take())
+        .filteredOn(each -> Set.copyOf(each.trial().operations()).size() == 1)
+        .extracting(
+            each -> each.trial().title(),
+            each -> each.recordedArrangements().getFirst().doubt().contains("its publisher"))
+        .containsExactly(
+            tuple("Shelves.on(Delivered) twice", false),
+            tuple("Shelves.on(Ordered) twice", true),
+            tuple("Shelves.on(Paid) twice", false));
+    assertRepeats("delivered hat", "ordered tie", "paid cap");
+  }
+
+  @Test
+  void aListenerIsPartOfItsPublisherWhoseNameDiffersFromThatOfANamesake() throws Throwable {
+    record(() -> beans.getBean(Kiosk.Shelves.class).order("hat"));
+
+    assertThat(calls).hasSize(1);
+    assertThat(others)
+        .containsExactly(
+            new Entry.Notified("Shelves.on(Ordered)", Kiosk.class.getName() + ".Shelves.order"));
+  }
+
+  @Test
+  void handlersOfOneRouteAreSeparateOperations() throws Throwable {
+    MockMvc open = webAppContextSetup(beans).build();
+    record(() -> {
+      open.perform(put("/kiosk/shutter?up"));
+      open.perform(put("/kiosk/shutter"));
+    });
+
+    assertThat(calls)
+        .extracting(each -> each.call().name())
+        .containsExactly(
+            "PUT /kiosk/shutter (Counter.raise)", "PUT /kiosk/shutter (Counter.lower)");
+  }
+
+  @Test
+  void aWriteOutsideAllCallsIsNamedWithItsFrameAlsoAfterACall() throws Throwable {
+    Runnable poller = beans.getBean(Kiosk.Shelves.class).poller();
+    record(() -> CompletableFuture.runAsync(poller).join());
+    record(() -> {
+      ledger.write("first");
+      CompletableFuture.runAsync(poller).join();
+    });
+
+    assertThat(others)
+        .hasSize(2)
+        .allSatisfy(each ->
+            assertThat(each)
+                .isInstanceOfSatisfying(
+                    Entry.StrayWrite.class,
+                    write -> {
+                      assertThat(write.entry().method()).contains("poller");
+                      assertThat(write.entry().line()).isPositive();
+                      assertThat(write.table()).isEqualTo("entry");
+                    }));
+  }
+
+  @Test
   void eachKindOfMockMvcIsRepeatedWithItsFiltersAndItsUser() throws Throwable {
     MockMvc secured = webAppContextSetup(beans).apply(springSecurity()).build();
     MockMvc standalone = standaloneSetup(new Kiosk.Counter(till, ledger)).build();
@@ -411,6 +485,11 @@ class RecordingTest {
             "POST /kiosk/visits",
             "POST /notes/{text}",
             "PUT /kiosk/login",
+            "PUT /kiosk/shutter (Counter.lower)",
+            "PUT /kiosk/shutter (Counter.raise)",
+            "Shelves.on(Delivered)",
+            "Shelves.on(Ordered)",
+            "Shelves.on(Paid)",
             "Till.close",
             "Till.returned");
     assertThat(declared.get(5).place().toString()).matches("Kiosk\\.java:\\d+");

@@ -107,12 +107,14 @@ public final class WorkerHooks {
 
   /** Intercepts the submission of a task to a pool. */
   public static boolean submit(Object pool, @Nullable Runnable task) {
+    IsolationHooks.delegates(task);
     Observer current = observer();
     return current != null && task != null && current.holdsTask(pool, task);
   }
 
   /** Intercepts the submission of a task to a timer. */
   public static boolean schedule(Object timer, @Nullable TimerTask task, long time, long period) {
+    IsolationHooks.delegates(task);
     Observer current = observer();
     return current != null && task != null && current.holdsTimerTask(timer, task, time, period);
   }
@@ -124,6 +126,7 @@ public final class WorkerHooks {
 
   /** The same for a task with a delay. */
   public static void forkLater(Object pool, @Nullable Object task) {
+    IsolationHooks.delegates(task);
     Observer current = observer();
     if (current != null && task != null) {
       current.forks(pool, task);
@@ -242,6 +245,7 @@ public final class WorkerHooks {
 
   /** Precedes a task of a pool or timer. */
   public static void beforeTask(Object task) {
+    IsolationHooks.runs(task);
     Observer current = observer();
     if (current != null) {
       current.runs(task);
@@ -258,6 +262,7 @@ public final class WorkerHooks {
 
   /** Follows a task of a pool or timer. */
   public static void afterTask() {
+    IsolationHooks.runs(null);
     Observer current = observer();
     if (current != null) {
       current.runs(null);

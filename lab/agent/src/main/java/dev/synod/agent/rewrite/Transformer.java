@@ -4,6 +4,7 @@ import dev.synod.agent.hooks.ClockHooks;
 import dev.synod.agent.hooks.ControlledThread;
 import dev.synod.agent.hooks.IdentityHooks;
 import dev.synod.agent.hooks.Installation;
+import dev.synod.agent.hooks.IsolationHooks;
 import dev.synod.agent.hooks.Natives;
 import dev.synod.agent.hooks.SwitchHooks;
 import java.io.IOException;
@@ -46,6 +47,8 @@ public final class Transformer implements ClassFileTransformer {
 
   private static List<Rule> rules() {
     List<Rule> rules = new ArrayList<>();
+    // The hooks of later rules run first, so a simulation reports I/O before isolation refuses it.
+    rules.addAll(IsolationRules.all());
     rules.addAll(ThreadRules.all());
     rules.addAll(ClientRules.all());
     rules.addAll(ExecutorRules.all());
@@ -62,6 +65,7 @@ public final class Transformer implements ClassFileTransformer {
     Transformer transformer = new Transformer(new Origins(options), rules());
     // Hooks must not load classes, since class loading calls hooks.
     Class.forName(Natives.class.getName(), true, null);
+    Class.forName(IsolationHooks.class.getName(), true, null);
     IdentityHooks.setHash(new Object(), 1);
     ControlledThread.of(Thread.currentThread());
     ClockHooks.nanoTime();
@@ -120,7 +124,7 @@ public final class Transformer implements ClassFileTransformer {
     try {
       known = name == null ? new ClassReader(bytes).getClassName() : name;
       Origin origin = origins.of(loader, known, domain);
-      if (origin == null && !edits.containsKey(known)) {
+      if (origin == null && editsOf(known).isEmpty()) {
         return null;
       }
       boolean keepsModifiers =
@@ -136,12 +140,17 @@ public final class Transformer implements ClassFileTransformer {
     }
   }
 
+  private List<Rule.Edit> editsOf(String name) {
+    String netty = IsolationRules.NETTY_SETTINGS;
+    return edits.getOrDefault(name.endsWith(netty) ? netty : name, List.of());
+  }
+
   private byte @Nullable [] rewrite(
       @Nullable ClassLoader loader,
       ClassReader reader,
       @Nullable Origin origin,
       boolean keepsModifiers) {
-    List<Rule.Edit> own = edits.getOrDefault(reader.getClassName(), List.of());
+    List<Rule.Edit> own = editsOf(reader.getClassName());
     boolean watched = origins.isWatched(reader.getClassName(), origin);
     if (loader != null && origin != null && (origin.hasSwitchPoints() || watched)) {
       Declarations visible = declarations.computeIfAbsent(loader, unused -> new Declarations());

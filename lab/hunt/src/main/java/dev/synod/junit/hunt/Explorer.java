@@ -10,17 +10,20 @@ import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.hunt.writer.Reproduction;
 import dev.synod.junit.serial.Compared;
 import dev.synod.junit.serial.EarlierDoubts;
 import dev.synod.junit.serial.Evidence;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.serial.Violation;
+import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -125,12 +128,31 @@ final class Explorer {
     }
 
     try {
-      return application.with(script.host().before(), stage -> attempt(script, next, stage));
+      return application.with(
+          script.host().before(), stage -> attemptIsolated(script, next, stage));
     } catch (Obstacle.Met met) {
       return new Impossible(met.obstacle().reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
       // One trial that cannot be simulated must end neither the hunt nor the project's tests.
       return new Unfit(String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure)));
+    }
+  }
+
+  /** Adds the caveats that hold whether or not the trial has found something. */
+  private Attempt attemptIsolated(Script script, List<Candidate> next, Stage stage) {
+    try (Isolation isolation = Isolation.begin()) {
+      Attempt attempt = attempt(script, next, stage);
+      if (!(attempt instanceof Made made)) {
+        return attempt;
+      }
+      Set<String> caveats = new LinkedHashSet<>(made.caveats());
+      caveats.addAll(isolation.takeCaveats());
+      script.sources().forEach(source -> caveats.addAll(source.partners().caveats()));
+      // A lease can be in a table, a cache or another service, so no sign rules one out.
+      if (script.trial().kind() == Trial.Kind.RACE) {
+        caveats.add("a pause in which the lease of a lock expires, because races have no faults");
+      }
+      return new Made(made.runs(), List.copyOf(caveats), made.alarms(), made.usedProcess());
     }
   }
 

@@ -153,7 +153,8 @@ public final class SimulatedApplication {
     hunt.tests();
     hunt.restartIfPaused();
     staged = true;
-    try {
+    Isolation isolation = Isolation.begin();
+    try (isolation) {
       return Stage.with(state, work);
     } finally {
       staged = false;

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.isolation.Destinations;
 import dev.synod.junit.jdbc.clone.Clone;
 import dev.synod.junit.jdbc.clone.CloneDataSource;
 import dev.synod.junit.jdbc.clone.Contents;
@@ -258,6 +259,7 @@ public final class Sandbox implements AutoCloseable {
       }
     }
     Clone clone = standIn.copy();
+    Destinations.allowDatabase(login.url, clone == null);
     List<String> caveats = new ArrayList<>(standIn.caveats());
     caveats.addAll(login.ignoredTimeouts);
     if (Source.hidesPool(target)) {

@@ -64,6 +64,17 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
         || mockCalls.stream().anyMatch(MethodCall::isCommand);
   }
 
+  /** Returns what a trial of this call cannot check, because Synod invented a response. */
+  public List<String> caveats() {
+    return exchanges.stream()
+        .filter(RecordedExchange::isInvented)
+        .map(each ->
+            "the real response to "
+                + each.route().pattern()
+                + ", which no test has recorded; the trial invented 200 with {}")
+        .toList();
+  }
+
   /** Returns why a difference in a trial of this call may be due to the recording. */
   public Optional<Doubt> doubt() {
     return StatefulMockHeuristics.in(exchanges, mockCalls);

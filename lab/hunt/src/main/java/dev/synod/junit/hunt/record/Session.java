@@ -79,11 +79,7 @@ final class Session {
     String[] profiles = context.wiring().context().getEnvironment().getActiveProfiles();
     scanned.computeIfAbsent(
         context.main().application() + " " + List.of(profiles),
-        key -> {
-          listed("the list of unsimulated code", () -> UnsimulatedCode.of(context.main()))
-              .forEach(hunt::add);
-          return listed(OPERATIONS, context.operations()::scanned);
-        });
+        key -> listed(OPERATIONS, context.operations()::scanned));
     if (remaining == null) {
       declareScanned();
     }

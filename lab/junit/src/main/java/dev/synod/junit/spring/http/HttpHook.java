@@ -67,7 +67,7 @@ public final class HttpHook implements InstanceHook {
       taps.add(new FeignTap());
     }
     if (hunted) {
-      ClientHooks.recordWith(new Tap(taps));
+      ClientHooks.recordWith(new Tap(taps, libraries));
     }
   }
 
@@ -92,6 +92,7 @@ public final class HttpHook implements InstanceHook {
           servers.add(new Started(context, server));
           if (hunted) {
             Traffic.OWN_SERVERS.add(server);
+            server.allowInIsolation();
           }
         });
     if (event instanceof ContextClosedEvent closed
@@ -137,14 +138,23 @@ public final class HttpHook implements InstanceHook {
       if (startsInstance()) {
         return Replay.atStartup(request);
       }
+      if (!run.isAttached() && RunThreads.current() == null && standsIn(request.uri())) {
+        return Replay.standIn(request);
+      }
       return Services.of(run.require(request.target())).send(request, transport);
     }
 
     @Override
     public boolean isReal(URI uri) {
       return !run.isAttached()
+          && RunThreads.current() == null
+          && !standsIn(uri)
           && ((hunted && !startsInstance())
               || servers.stream().anyMatch(each -> each.server().listensAt(uri)));
+    }
+
+    private boolean standsIn(URI uri) {
+      return hunted && Traffic.needsStandIn(uri);
     }
 
     private boolean startsInstance() {

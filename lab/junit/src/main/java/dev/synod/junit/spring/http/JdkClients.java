@@ -31,11 +31,28 @@ final class JdkClients {
       throw ActiveRun.refuse(
           "the authenticator of an HttpClient is not simulated; send an Authorization header");
     }
-    byte[] body = get(read(sent.bodyPublisher().orElse(HttpRequest.BodyPublishers.noBody())));
-    var request = new Exchange.Request(sent.method(), sent.uri(), sent.headers().map(), body);
     HttpTransportSettings settings =
         HttpTransportSettings.of(client, sent.timeout().orElse(Duration.ZERO));
-    Services.Answer answer = Services.of(threads).follow(request, Transport.with(client, settings));
+    Services.Answer answer =
+        Services.of(threads).follow(requestOf(sent), Transport.with(client, settings));
+    return receive(sent, answer, handler);
+  }
+
+  /** Responds to a real thread while the JVM is isolated. */
+  static <T> HttpResponse<T> standIn(HttpRequest sent, HttpResponse.BodyHandler<T> handler)
+      throws IOException {
+    Exchange.Request request = requestOf(sent);
+    return receive(sent, new Services.Answer(request, Replay.standIn(request)), handler);
+  }
+
+  private static Exchange.Request requestOf(HttpRequest sent) throws IOException {
+    byte[] body = get(read(sent.bodyPublisher().orElse(HttpRequest.BodyPublishers.noBody())));
+    return new Exchange.Request(sent.method(), sent.uri(), sent.headers().map(), body);
+  }
+
+  private static <T> HttpResponse<T> receive(
+      HttpRequest sent, Services.Answer answer, HttpResponse.BodyHandler<T> handler)
+      throws IOException {
     Exchange.Response response = answer.response();
     Head head =
         new Head(response.status(), HttpHeaders.of(response.headers(), (name, value) -> true));

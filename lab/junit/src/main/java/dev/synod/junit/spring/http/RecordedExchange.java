@@ -27,6 +27,14 @@ public record RecordedExchange(
   /** The status of a call that got no response. */
   public static final int NO_RESPONSE = 0;
 
+  /** The header that marks a response which no server has sent. */
+  static final String INVENTED = "Synod-Invented";
+
+  /** Returns whether Synod made up the response, because no test had recorded one. */
+  public boolean isInvented() {
+    return headers.containsKey(INVENTED);
+  }
+
   /** Returns the method and the path. */
   public Route route() {
     return Route.of(method, uri);

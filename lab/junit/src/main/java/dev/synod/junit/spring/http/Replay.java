@@ -37,14 +37,36 @@ final class Replay {
   /** Responds to a further instance as the services did to the first. */
   static Exchange.Response atStartup(Exchange.Request request) throws ConnectException {
     return closestOfAnyTest(request)
+        .or(() -> closest(request, Traffic.remembered()))
         .filter(exchange -> exchange.status() != RecordedExchange.NO_RESPONSE)
         .map(exchange -> respond(exchange, request))
         .orElseThrow(() -> new ConnectException("no recorded response to " + request.route()));
   }
 
+  /** Responds to an isolated real thread as to a test, or else with an empty JSON object. */
+  static Exchange.Response standIn(Exchange.Request request) {
+    var invented =
+        Map.of(
+            "Content-Type",
+            List.of("application/json"),
+            RecordedExchange.INVENTED,
+            List.of("true"));
+    RecordedExchange exchange =
+        closestOfAnyTest(request)
+            .filter(RecordedExchange::wasAnswered)
+            .orElse(new RecordedExchange(request.method(), request.uri(), "", 200, invented, "{}"));
+    Exchange.Response response = respond(exchange, request);
+    TappedCall call = new TappedCall(request.method(), request.uri());
+    call.request().append(request.body());
+    call.response().append(response.body());
+    call.responded(response.status(), response.headers());
+    return response;
+  }
+
   /** Another test may have made the service fail or reject on purpose. */
   private static Optional<RecordedExchange> closestOfAnyTest(Exchange.Request request) {
-    List<RecordedExchange> all = Traffic.remembered();
+    List<RecordedExchange> all =
+        Traffic.remembered().stream().filter(each -> !each.isInvented()).toList();
     return closest(request, all.stream().filter(RecordedExchange::succeeded).toList())
         .or(() -> closest(request, all));
   }

@@ -1,13 +1,18 @@
 package dev.synod.junit.spring.http;
 
 import dev.synod.agent.hooks.ClientHooks;
+import dev.synod.junit.isolation.Scope;
+import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.remote.ClientSearch;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandler;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +31,16 @@ final class Tap implements ClientHooks.Observer {
   private static final ThreadLocal<Boolean> SENDING = ThreadLocal.withInitial(() -> false);
 
   private final List<Consumer<Object>> libraries;
+  private final List<ClientSearch.Library> standIns;
 
   /**
    * Creates a tap.
    *
    * @param libraries each wraps the transport of a client, if the client is of its library
+   * @param standIns replace the transports instead while the JVM is isolated
    */
-  Tap(List<Consumer<Object>> libraries) {
+  Tap(List<Consumer<Object>> libraries, List<ClientSearch.Library> standIns) {
+    this.standIns = standIns;
     this.libraries = libraries;
   }
 
@@ -49,12 +57,27 @@ final class Tap implements ClientHooks.Observer {
 
   @Override
   public void used(Object client) {
-    libraries.forEach(library -> library.accept(client));
+    if (Scope.isAnyOpen()) {
+      standIns.forEach(library -> library.adapt(client, Tap::replaceInScope));
+    } else {
+      libraries.forEach(library -> library.accept(client));
+    }
+  }
+
+  private static void replaceInScope(
+      Object client, String field, UnaryOperator<@Nullable Object> replacement) {
+    ObjectField transport = ObjectField.named(client, field);
+    Object original = transport.get();
+    transport.set(replacement.apply(original));
+    Scope.undoAtEnd(() -> transport.set(original));
   }
 
   @Override
   public @Nullable Object send(Object client, Object request, Object handler)
       throws IOException, InterruptedException {
+    if (Traffic.needsStandIn(((HttpRequest) request).uri())) {
+      return JdkClients.standIn((HttpRequest) request, (BodyHandler<?>) handler);
+    }
     if (SENDING.get()) {
       return null;
     }
@@ -74,6 +97,14 @@ final class Tap implements ClientHooks.Observer {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // The caller of the intercepted method gets it.
   public @Nullable Object sendAsync(Object client, Object request, Object handler) {
+    if (Traffic.needsStandIn(((HttpRequest) request).uri())) {
+      try {
+        return CompletableFuture.completedFuture(
+            JdkClients.standIn((HttpRequest) request, (BodyHandler<?>) handler));
+      } catch (IOException failure) {
+        return CompletableFuture.failedFuture(failure);
+      }
+    }
     if (SENDING.get()) {
       return null;
     }

@@ -1,6 +1,7 @@
 package dev.synod.junit.spring.http;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.isolation.Scope;
 import dev.synod.junit.spring.remote.ActiveRun;
 import java.net.URI;
 import java.util.ArrayList;
@@ -54,6 +55,11 @@ public final class Traffic {
     return locked(() -> List.copyOf(LATEST.values())).stream()
         .filter(TappedCall::isTooLong)
         .anyMatch(call -> Route.of(call.method(), call.uri()).pattern().equals(route.pattern()));
+  }
+
+  /** Whether a real thread's request must not be sent, because the JVM is isolated. */
+  static boolean needsStandIn(URI uri) {
+    return Scope.isAnyOpen() && OWN_SERVERS.stream().noneMatch(server -> server.listensAt(uri));
   }
 
   static void add(TappedCall call) {

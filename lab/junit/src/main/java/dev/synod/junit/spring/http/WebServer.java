@@ -1,10 +1,13 @@
 package dev.synod.junit.spring.http;
 
+import dev.synod.junit.isolation.Destinations;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.time.SetUpClock;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -50,6 +53,14 @@ final class WebServer {
       Catalina.shareClock(started.server);
     }
     return Optional.of(started);
+  }
+
+  /** Lets isolated threads connect to this server. */
+  void allowInIsolation() {
+    int port = (Integer) Members.get(server, "getPort");
+    if (port > 0) {
+      Destinations.allow(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
   }
 
   boolean listensAt(URI uri) {

@@ -12,6 +12,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.http.HttpHook;
 import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.Traffic;
@@ -165,6 +166,52 @@ class RecordedHttpTest {
     assertThat(RECEIVED).hasValue(before + 1);
     assertThat(clients.template.getRequestFactory())
         .isInstanceOf(SimpleClientHttpRequestFactory.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"template", "logging", "passing", "rest", "web", "feign", "jdk"})
+  void anIsolatedClientGetsTheResponseThatATestRecorded(String client) throws Exception {
+    Callable<String> charge = clients.charge(client);
+    charge.call();
+    int before = RECEIVED.get();
+    try (Isolation isolation = Isolation.begin()) {
+      Supplier<List<RecordedExchange>> recording = Traffic.record();
+      assertThat(charge.call()).isEqualTo("/charges 5");
+      assertThat(recording.get()).singleElement().matches(each -> !each.isInvented());
+      assertThat(isolation.takeBlocked()).isEmpty();
+    }
+    assertThat(RECEIVED).hasValue(before);
+
+    charge.call();
+    assertThat(RECEIVED).hasValue(before + 1);
+  }
+
+  @Test
+  @SuppressWarnings("try") // A scope has its effect without being used.
+  void anInventedResponseServesOnlyTheTrialsOfItsOwnCall() throws Exception {
+    Callable<String> refund =
+        () -> clients.template.postForObject(bank + "/payouts", "5", String.class);
+    try (Isolation unused = Isolation.begin()) {
+      Supplier<List<RecordedExchange>> recording = Traffic.record();
+      assertThat(refund.call()).isEqualTo("{}");
+      List<RecordedExchange> recorded = recording.get();
+      assertThat(recorded).singleElement().matches(RecordedExchange::isInvented);
+
+      replays(
+          recorded,
+          run -> {
+            assertThat(run.request("ann", refund).result()).isEqualTo("{}");
+            assertThat(Deployment.effects()).hasSize(1);
+          });
+      assertThat(
+              shop.failure(
+                  CALM,
+                  run -> {
+                    Traffic.replay(List.of());
+                    run.request("ann", refund);
+                  }))
+          .contains("no test has recorded a response");
+    }
   }
 
   @Test

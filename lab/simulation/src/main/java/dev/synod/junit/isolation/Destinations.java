@@ -1,0 +1,104 @@
+package dev.synod.junit.isolation;
+
+import dev.synod.core.api.Internal;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The servers and databases that isolated threads may use. */
+@Internal
+public final class Destinations {
+
+  private static final Pattern AUTHORITY = Pattern.compile("^[^?;]*?//([^/?;]+)");
+  private static final Pattern SERVER = Pattern.compile("(\\[.+?]|[^,:]+)(?::(\\d+))?");
+
+  /** Clones, databases in memory, and the connection that H2 gives to a trigger. */
+  private static final Pattern TRANSIENT =
+      Pattern.compile("jdbc:(h2:mem|default:|columnlist:|[^?;]*[/:]synod_clone_)");
+
+  private static final Set<InetSocketAddress> DISPOSABLE_SERVERS = ConcurrentHashMap.newKeySet();
+  private static final Set<InetSocketAddress> DATABASE_SERVERS = ConcurrentHashMap.newKeySet();
+  private static final Set<String> DISPOSABLE_URLS = ConcurrentHashMap.newKeySet();
+
+  private Destinations() {}
+
+  /** Allows any use of a disposable server. */
+  public static void allow(InetSocketAddress server) {
+    DISPOSABLE_SERVERS.add(server);
+  }
+
+  /**
+   * Lets JDBC drivers connect to the server of a database, which also holds its clones.
+   *
+   * @param disposable whether the application may use the database itself
+   */
+  public static void allowDatabase(String url, boolean disposable) {
+    DATABASE_SERVERS.addAll(serversOf(url));
+    if (disposable) {
+      DISPOSABLE_URLS.add(url);
+    }
+  }
+
+  static boolean isKnownHost(String name) {
+    return name.equalsIgnoreCase("localhost")
+        || Stream.concat(DISPOSABLE_SERVERS.stream(), DATABASE_SERVERS.stream())
+            .anyMatch(server -> server.getHostString().equalsIgnoreCase(name));
+  }
+
+  static boolean isDisposableServer(@Nullable Object peer) {
+    return contains(DISPOSABLE_SERVERS, peer);
+  }
+
+  static boolean isDatabaseServer(Object peer) {
+    return contains(DATABASE_SERVERS, peer);
+  }
+
+  static boolean isDisposableDatabase(String url) {
+    return TRANSIENT.matcher(url).lookingAt()
+        || DISPOSABLE_URLS.contains(url)
+        || serversOf(url).stream().anyMatch(Destinations::isDisposableServer);
+  }
+
+  private static boolean contains(Set<InetSocketAddress> servers, @Nullable Object peer) {
+    return peer instanceof InetSocketAddress wanted
+        && servers.stream()
+            .filter(server -> server.getPort() == wanted.getPort())
+            .flatMap(server -> resolve(server).stream())
+            .anyMatch(address -> resolve(wanted).contains(address));
+  }
+
+  private static List<InetAddress> resolve(InetSocketAddress server) {
+    if (!server.isUnresolved()) {
+      return List.of(server.getAddress());
+    }
+    try {
+      return List.of(InetAddress.getAllByName(server.getHostString()));
+    } catch (UnknownHostException unknown) {
+      return List.of();
+    }
+  }
+
+  private static List<InetSocketAddress> serversOf(String url) {
+    Matcher authority = AUTHORITY.matcher(url);
+    boolean named = authority.find();
+    boolean h2 = url.startsWith("jdbc:h2:");
+    if (h2 && !named) {
+      return List.of();
+    }
+    int usual = h2 ? 9092 : url.contains(":postgresql:") ? 5432 : 3306;
+    return SERVER
+        .matcher(named ? authority.group(1) : "localhost")
+        .results()
+        .map(each ->
+            InetSocketAddress.createUnresolved(
+                each.group(1), each.group(2) == null ? usual : Integer.parseInt(each.group(2))))
+        .toList();
+  }
+}

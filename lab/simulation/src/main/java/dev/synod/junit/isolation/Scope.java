@@ -1,0 +1,74 @@
+package dev.synod.junit.isolation;
+
+import dev.synod.agent.hooks.IsolationHooks;
+import dev.synod.core.api.Internal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+
+/** A period in which all threads of the JVM are isolated. Scopes can overlap. */
+@Internal
+public final class Scope implements AutoCloseable {
+
+  static final List<Scope> OPEN = new CopyOnWriteArrayList<>();
+  private static final Deque<Runnable> UNDO = new ConcurrentLinkedDeque<>();
+
+  final Thread opener = Thread.currentThread();
+  final Set<String> blocked = new CopyOnWriteArraySet<>();
+  volatile boolean redirectedFiles;
+
+  private Scope() {}
+
+  /** Begins a scope. Without the agent, it has no effect. */
+  public static Scope open() {
+    IsolationHooks.guardWith(ExitGuard.JVM);
+    Scope scope = new Scope();
+    OPEN.add(scope);
+    return scope;
+  }
+
+  /** Returns whether any scope is open. */
+  public static boolean isAnyOpen() {
+    return !OPEN.isEmpty();
+  }
+
+  /** Runs an action when the last open scope closes, and before those that were added earlier. */
+  public static void undoAtEnd(Runnable action) {
+    UNDO.push(action);
+  }
+
+  /** Starts a process of Synod's own, such as a disposable server, also within a scope. */
+  public static Process startOwnProcess(ProcessBuilder command) throws IOException {
+    ExitGuard.JVM.exempt.set(true);
+    try {
+      return command.start();
+    } finally {
+      ExitGuard.JVM.exempt.set(false);
+    }
+  }
+
+  /** Returns what was refused since the last call. */
+  public List<String> takeBlocked() {
+    List<String> taken = new ArrayList<>(blocked);
+    blocked.removeAll(taken);
+    return taken;
+  }
+
+  /** Returns whether a write has gone to a temporary copy of a file. */
+  public boolean redirectedFiles() {
+    return redirectedFiles;
+  }
+
+  @Override
+  public void close() {
+    OPEN.remove(this);
+    while (OPEN.isEmpty() && !UNDO.isEmpty()) {
+      UNDO.pop().run();
+    }
+  }
+}

@@ -51,6 +51,9 @@ final class StateMemory {
   private StateMemory(InstanceContext instance, Roots roots) {
     this.beans = roots.beans();
     List<Object> all = new ArrayList<>(beans);
+    // A reset gives a mock a new handler. Restoring the mock's fields would bring back the old one,
+    // whose calls no trial intercepts, so only the stubs are restored.
+    all.removeIf(Mocks::isMock);
     for (Object mock : roots.mocks()) {
       Mocks.stubsAndInvocations(mock).ifPresent(container -> stubs.put(mock, container));
     }

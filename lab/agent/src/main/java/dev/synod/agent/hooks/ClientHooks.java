@@ -37,7 +37,22 @@ public final class ClientHooks {
   private static volatile @Nullable Observer observer;
   private static volatile @Nullable Observer ofRealThreads;
 
+  private static final ThreadLocal<@Nullable Consumer<Object>> REDISSON = new ThreadLocal<>();
+
   private ClientHooks() {}
+
+  /** Sets who may change the configuration of each Redisson client that this thread creates. */
+  public static void configureRedissonWith(@Nullable Consumer<Object> configurer) {
+    REDISSON.set(configurer);
+  }
+
+  /** Precedes {@code Redisson.create}. */
+  public static void createRedisson(Object config) {
+    Consumer<Object> configurer = REDISSON.get();
+    if (configurer != null) {
+      configurer.accept(config);
+    }
+  }
 
   /** Sets who is told of the clients, without simulating them. */
   public static void observe(Consumer<Object> clients) {

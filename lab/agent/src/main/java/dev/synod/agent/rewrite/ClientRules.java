@@ -32,6 +32,8 @@ final class ClientRules {
         Rule.surround(JDK + "HttpClientFacade", "close(", beginReal, endReal),
         Rule.surround(JDK + "HttpClientFacade", "shutdown", beginReal, endReal),
         Rule.surround(JDK + "HttpClientFacade", "awaitTermination(", beginReal, endReal),
+        // A hunt points this client at a disposable server before it connects.
+        Rule.intercept("org/redisson/Redisson", "create(L", hook("createRedisson")),
         // REST Assured opens its connections with this class of Apache HttpClient 4.
         Rule.intercept(
             "org/apache/http/conn/scheme/PlainSocketFactory", "createSocket(", hook("socket")));

@@ -4,6 +4,8 @@ import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.hook.InstanceHook;
+import dev.synod.junit.spring.redis.RedisHook;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,10 @@ final class Application {
     this.remoteTypes = remoteTypes;
     this.own = new OwnCode(configuration.getTestClass(), List.of());
     this.hunt = hunted ? new HuntedContext(this) : null;
-    this.hooks = InstanceHooks.of(remoteTypes, hunted);
+    this.hooks = new ArrayList<>(InstanceHooks.of(remoteTypes, hunted));
+    if (hunt != null) {
+      hooks.addFirst(hunt.redis);
+    }
   }
 
   /**
@@ -134,6 +139,11 @@ final class Application {
   /** Returns its part in a hunt, unless it belongs to simulated tests. */
   Optional<HuntedContext> hunt() {
     return Optional.ofNullable(hunt);
+  }
+
+  /** Returns the disposable Redis server, which only a hunt has. */
+  @Nullable RedisHook redis() {
+    return hunt == null ? null : hunt.redis;
   }
 
   /** Tells a sandbox the user of the migrations, who may own the tables. */

@@ -8,6 +8,7 @@ import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Obstacle.Kind;
 import dev.synod.junit.spring.hook.InstanceHook;
+import dev.synod.junit.spring.redis.RedisHook;
 import dev.synod.junit.spring.workers.OrdinaryTests;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,7 @@ final class HuntedContext {
   final SampleData sampleData = new SampleData();
   final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
 
+  final RedisHook redis;
   private final Application application;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable Obstacle obstacle;
@@ -57,6 +59,12 @@ final class HuntedContext {
 
   HuntedContext(Application application) {
     this.application = application;
+    this.redis =
+        new RedisHook(
+            address -> false,
+            Isolation::allow,
+            command -> listeners.forEach(each -> each.accept(command)));
+    listeners.add(redis::observeSql);
   }
 
   Application application() {

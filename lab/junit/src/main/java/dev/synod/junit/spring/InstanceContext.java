@@ -2,6 +2,7 @@ package dev.synod.junit.spring;
 
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.redis.RedisHook;
 import dev.synod.junit.spring.workers.Workers;
 import java.util.List;
 import javax.sql.DataSource;
@@ -133,6 +134,10 @@ final class InstanceContext
     return switch (bean) {
       case DataSource source -> dataSources.control(name, source);
       case TaskScheduler scheduler -> jobs.control(scheduler);
+      // The calls of its connections are steps already.
+      case CacheManager caches
+          when application.redis() != null && Members.is(caches.getClass(), RedisHook.CACHES) ->
+          caches;
       case CacheManager caches -> SimulatedCaches.control(name, caches);
       default -> {
         Object replaced = starter.defer(name, ApplicationClock.replace(application, bean));
@@ -144,7 +149,7 @@ final class InstanceContext
   private Object guard(String name, Object bean) {
     boolean hunted = application.hunt().isPresent();
     return RealClients.guard(
-        name, hunted && number > 1 ? RealClients.withoutMail(bean) : bean, hunted);
+        name, hunted && number > 1 ? RealClients.withoutMail(bean) : bean, application.redis());
   }
 
   @Override

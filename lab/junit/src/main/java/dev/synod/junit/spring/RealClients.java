@@ -3,6 +3,7 @@ package dev.synod.junit.spring;
 import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.spring.redis.RedisHook;
 import dev.synod.junit.spring.remote.StandIn;
 import dev.synod.junit.spring.workers.OrdinaryTests;
 import java.lang.reflect.InvocationHandler;
@@ -54,9 +55,13 @@ final class RealClients {
 
   private RealClients() {}
 
-  /** Returns a proxy if the bean is a client of a real server, and otherwise the bean. */
-  static Object guard(String name, Object bean, boolean hunted) {
-    return hunted && isCast(bean) ? bean : proxy(name, bean, hunted);
+  /**
+   * Returns a proxy if the bean is a client of a real server, and otherwise the bean.
+   *
+   * @param redis null outside a hunt
+   */
+  static Object guard(String name, Object bean, @Nullable RedisHook redis) {
+    return redis != null && isCast(bean) ? bean : proxy(name, bean, redis);
   }
 
   /** The startup of a hunt's second instance runs on a real thread, but must not send mail. */
@@ -73,7 +78,10 @@ final class RealClients {
   }
 
   /** The same, even if the client is cast. */
-  static Object proxy(String name, Object bean, boolean hunted) {
+  static Object proxy(String name, Object bean, @Nullable RedisHook redis) {
+    if (redis != null && redis.controls(bean)) {
+      return isCast(bean) ? redis.proxyRedisson(bean) : BeanProxies.proxy(bean, redis::callFactory);
+    }
     for (Client client : CLIENTS) {
       if (Members.is(bean.getClass(), client.type())) {
         return BeanProxies.proxy(
@@ -84,10 +92,10 @@ final class RealClients {
                   || !client.methods().matcher(call.getMethod().getName()).matches()) {
                 return call.proceed();
               }
-              if (hunted && client.type().equals(MAIL_SENDER)) {
+              if (redis != null && client.type().equals(MAIL_SENDER)) {
                 return pretendToSend(threads, bean, call);
               }
-              throw threads.scope().watch().uncontrolled(explain(name, client, hunted));
+              throw threads.scope().watch().uncontrolled(explain(name, client, redis));
             });
       }
     }
@@ -112,8 +120,11 @@ final class RealClients {
     return new StandIn(type, send.getMethod()).command(threads, call, () -> null);
   }
 
-  private static String explain(String name, Client client, boolean hunted) {
-    if (hunted) {
+  private static String explain(String name, Client client, @Nullable RedisHook redis) {
+    if (redis != null && client.system().equals("Redis")) {
+      return "the code uses Redis through the bean '" + name + "', " + redis.explainRefusal();
+    }
+    if (redis != null) {
       return ("the code uses %s through the bean '%s', which a trial can neither schedule nor"
               + " reset; replace the bean that calls it with a fake in the test")
           .formatted(client.system(), name);

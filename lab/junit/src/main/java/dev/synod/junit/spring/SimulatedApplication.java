@@ -128,6 +128,11 @@ public final class SimulatedApplication {
     hunt.listeners.add(listener);
   }
 
+  /** Passes Redisson's commands to these listeners. Those of other clients follow each call. */
+  public void reportRedisCommands() {
+    hunt.redis.reportRemainingCommands();
+  }
+
   /**
    * Runs an action when the context is about to close, as for {@code @DirtiesContext}, while its
    * states can still be staged. It does not run when the JVM exits.

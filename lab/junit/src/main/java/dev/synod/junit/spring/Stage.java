@@ -66,6 +66,7 @@ public final class Stage {
     hunt.application().use(stage.journal.sandbox());
     try {
       stage.enter();
+      hunt.redis.forgetUse();
       return work.apply(stage);
     } finally {
       stage.left = true;
@@ -177,6 +178,11 @@ public final class Stage {
    */
   public boolean usedProcess() {
     return usedProcess;
+  }
+
+  /** Returns whether a run on this stage has called Redis. */
+  public boolean usedRedis() {
+    return hunt.redis.wasUsed();
   }
 
   private Exploration prepare(String name, int instances, Body body) {

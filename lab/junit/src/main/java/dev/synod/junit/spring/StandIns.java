@@ -166,7 +166,7 @@ public final class StandIns implements InstanceHook {
         .singletons()
         .forEach((name, bean) -> {
           if (RealClients.isCast(bean)) {
-            proxies.put(bean, () -> RealClients.proxy(name, bean, true));
+            proxies.put(bean, () -> RealClients.proxy(name, bean, application.redis()));
           }
         });
     return new Substitutes(holders, proxies);

@@ -11,8 +11,9 @@ import java.util.Properties;
 import java.util.function.Predicate;
 
 /**
- * The memory of the first instance at one moment: its beans, fakes and caches, and the stubs of its
- * mocks. Unlike {@link SeedMemory}, it is recorded while real workers run, so it leaves theirs out.
+ * The memory of the first instance at one moment: its beans, fakes, caches and Redis keys, and the
+ * stubs of its mocks. Unlike {@link SeedMemory}, it is recorded while real workers run, so it
+ * leaves theirs out.
  */
 final class StateMemory {
 
@@ -47,9 +48,11 @@ final class StateMemory {
   private final List<Object> beans;
   private final IdentityHashMap<Object, Object> stubs = new IdentityHashMap<>();
   private final List<Snapshot> snapshots;
+  private final Runnable restoreKeys;
 
   private StateMemory(InstanceContext instance, Roots roots) {
     this.beans = roots.beans();
+    this.restoreKeys = instance.application().hunt().orElseThrow().redis.capture();
     List<Object> all = new ArrayList<>(beans);
     // A reset gives a mock a new handler. Restoring the mock's fields would bring back the old one,
     // whose calls no trial intercepts, so only the stubs are restored.
@@ -102,6 +105,7 @@ final class StateMemory {
   }
 
   void restore() {
+    restoreKeys.run();
     SimulatedCaches.clear(beans);
     snapshots.forEach(Snapshot::restore);
     stubs.forEach(Mocks::restoreStubs);

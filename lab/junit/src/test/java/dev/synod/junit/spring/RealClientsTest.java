@@ -2,6 +2,7 @@ package dev.synod.junit.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.junit.spring.redis.RedisHook;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,9 @@ class RealClientsTest {
   @Test
   void onlyTheFirstInstanceOfAHuntSendsMailOnRealThreads() {
     Outbox outbox = new Outbox();
-    var first = (Outbox) RealClients.guard("mail", outbox, true);
-    var second = (Outbox) RealClients.guard("mail", RealClients.withoutMail(outbox), true);
+    var redis = new RedisHook(address -> false, address -> {}, command -> {});
+    var first = (Outbox) RealClients.guard("mail", outbox, redis);
+    var second = (Outbox) RealClients.guard("mail", RealClients.withoutMail(outbox), redis);
 
     second.send(new SimpleMailMessage());
     assertThat(outbox.sent).isEmpty();

@@ -12,6 +12,10 @@ enum Anomaly {
       "Let the database decide again when it writes: add a unique constraint, or repeat the"
           + " condition in the UPDATE and check the row count. Otherwise, lock a common row with"
           + " SELECT … FOR UPDATE before the check."),
+  STALE_KEY(
+      "read-then-write in Redis",
+      "Use one atomic command, such as INCR, HINCRBY, GETDEL or SET with NX, and check its result."
+          + " Otherwise, move the read and the write into a Lua script, or use WATCH and retry."),
   CHECK_IN_STATEMENT(
       "check-then-act within a statement",
       "One statement is atomic but not isolated: its subqueries and functions do not see"

@@ -20,6 +20,7 @@ record Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
         .or(new FailureRules(lines, accesses)::find)
         .or(new RaceRules(lines, accesses)::find)
         .or(new StatementRules(lines, accesses)::find)
+        .or(new KeyRules(lines)::find)
         .or(new SharingRules(lines)::sessionLeak);
   }
 

@@ -137,7 +137,11 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
             .orElse(write)
             .at();
     Optional<Integer> acquired =
-        call(write.thread(), 0, call -> call.target() == Event.Target.SERVICE)
+        call(
+                write.thread(),
+                0,
+                call ->
+                    call.target() == Event.Target.SERVICE || call.target() == Event.Target.REDIS)
             .filter(at -> at < began);
     if (acquired.isEmpty() || !(lines.get(acquired.get()).event() instanceof Event.Call lock)) {
       return Optional.empty();

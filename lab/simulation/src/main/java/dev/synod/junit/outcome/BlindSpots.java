@@ -83,6 +83,7 @@ public record BlindSpots(
   public static boolean hasVisibleChange(Outcome outcome, Exclusions exclusions) {
     Outcome untouched = new Outcome(outcome.before(), outcome.before(), Map.of(), List.of());
     Outcome rows = new Outcome(outcome.before(), outcome.after(), Map.of(), List.of());
-    return !Matching.differences(rows, List.of(untouched), exclusions).isEmpty();
+    return !Matching.differences(rows, List.of(untouched), exclusions).isEmpty()
+        || KeyRows.hasNewTransientValue(new Tables(rows, untouched));
   }
 }

@@ -102,8 +102,8 @@ final class Facts {
       finalRows.add(
           new Group(
               new FinalRows(table),
-              observedTrees.rows(table, left),
-              serialTrees.rows(table, right)));
+              observedTrees.rows(table, KeyRows.comparable(table, left, observed, serial)),
+              serialTrees.rows(table, KeyRows.comparable(table, right, observed, serial))));
     }
   }
 

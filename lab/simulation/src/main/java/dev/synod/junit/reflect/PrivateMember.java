@@ -37,6 +37,10 @@ public enum PrivateMember {
       "java.util.concurrent.CompletableFuture$AsyncSupply",
       "java.util.concurrent.CompletableFuture$UniCompletion"),
 
+  // Spring Data Redis
+  REDIS_CACHE_WRITER("cacheWriter", "~data.redis.cache.RedisCacheManager"),
+  REDIS_ASYNCHRONOUS_WRITES("asynchronousWrites", "~data.redis.cache.DefaultRedisCacheWriter"),
+
   // Spring's application context and scheduler
   CONTEXT_OF_BEAN("applicationContext", "~context.support.ApplicationObjectSupport"),
   LISTENER_BEAN("beanName", "~context.event.ApplicationListenerMethodAdapter"),

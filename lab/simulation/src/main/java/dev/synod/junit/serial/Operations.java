@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.jdbc.RunRows;
 import dev.synod.junit.outcome.Effect;
 import dev.synod.junit.outcome.Effects;
+import dev.synod.junit.outcome.KeyRows;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Rows;
@@ -186,9 +187,17 @@ public final class Operations {
     return operation;
   }
 
+  private Rows readRows() {
+    boolean disturbed =
+        !started.isEmpty()
+            && (!threads().faults().counts().isEmpty()
+                || started.stream().anyMatch(ObservedOperation::wasDeclined));
+    return KeyRows.of(threads()).addTo(RunRows.read(threads()), disturbed);
+  }
+
   private void readSetUp() {
     if (before == null) {
-      before = RunRows.read(threads());
+      before = readRows();
       earlierEffects = Effects.of(threads()).count();
     }
   }
@@ -331,7 +340,7 @@ public final class Operations {
     List<Effect> effects = threads().outside(Effects.of(threads())::all);
     return new Outcome(
         Objects.requireNonNull(before),
-        RunRows.read(threads()).earlierBy(Math.max(0, threads().now() - idleFromNanos)),
+        readRows().earlierBy(Math.max(0, threads().now() - idleFromNanos)),
         replies,
         effects.subList(earlierEffects, effects.size()));
   }

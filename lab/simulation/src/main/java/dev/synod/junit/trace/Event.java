@@ -166,8 +166,14 @@ public sealed interface Event {
    * @param what the operation with its arguments, such as {@code POST /charges}
    * @param changed whether it took effect and may have changed that system
    * @param result the response or the exception; empty if there is none
+   * @param keys the Redis keys that it read or, if it took effect, may have written
    */
-  record Call(Target target, String what, boolean changed, String result) implements Event {
+  record Call(Target target, String what, boolean changed, String result, List<String> keys)
+      implements Event {
+    /** Creates a call without keys. */
+    public Call(Target target, String what, boolean changed, String result) {
+      this(target, what, changed, result, List.of());
+    }
 
     @Override
     public String text() {
@@ -211,7 +217,9 @@ public sealed interface Event {
     BROKER,
     CACHE,
     /** A store of Synod's patterns, which repeat its operations safely. */
-    STORE;
+    STORE,
+    /** Redis, unless it serves as a cache. */
+    REDIS;
 
     /** Returns whether a change to the target is one of the application's effects. */
     public boolean hasEffects() {

@@ -185,6 +185,7 @@ final class OpenCall {
       summary = recording.guarded(result);
       recording.guarded(() -> {
         background.await();
+        context.application().reportRedisCommands();
         partners = partnerRecording.end();
         return partners;
       });

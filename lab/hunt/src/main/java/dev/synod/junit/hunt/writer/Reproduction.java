@@ -92,6 +92,10 @@ public final class Reproduction {
   }
 
   private Alarm.Source write() {
+    if (stage.usedRedis()) {
+      throw new Unwritable(
+          "its calls use Redis, which only a hunt can schedule; repeat the hunt to check the fix");
+    }
     List.of(VARIABLES.split(" ", -1)).forEach(file::reserve);
     file.type(file.qualified(name));
     Dump rows = Inserts.rowsOf(script.sources());

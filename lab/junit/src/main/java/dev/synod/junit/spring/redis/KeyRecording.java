@@ -1,0 +1,67 @@
+package dev.synod.junit.spring.redis;
+
+import dev.synod.junit.jdbc.ObservedStatement;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Reports the commands of real threads as statements, so that keys pair operations as tables do. A
+ * thread that misses a key, queries the database and then sets the key fills a cache, which is no
+ * write of its operation.
+ */
+final class KeyRecording {
+
+  private static final String PREFIX = "Redis ";
+
+  private record Miss(List<Key> keys, boolean queried) {}
+
+  private final Consumer<ObservedStatement> listener;
+  private final Set<String> caches = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, Miss> misses = new ConcurrentHashMap<>();
+
+  KeyRecording(Consumer<ObservedStatement> listener) {
+    this.listener = listener;
+  }
+
+  boolean isCache(Key key) {
+    return caches.contains(key.table());
+  }
+
+  void forgetMisses() {
+    misses.clear();
+  }
+
+  void observeSql(ObservedStatement sql) {
+    if (sql.sql().startsWith(PREFIX)) {
+      return;
+    }
+    misses.computeIfPresent(
+        Thread.currentThread(),
+        (thread, miss) -> sql.writes().isEmpty() ? new Miss(miss.keys(), true) : null);
+  }
+
+  void observe(List<Command> commands, Caller caller, boolean foundNothing) {
+    for (Command command : commands.stream().filter(each -> !each.keys().isEmpty()).toList()) {
+      Set<String> tables = command.keys().stream().map(Key::table).collect(Collectors.toSet());
+      Miss miss = misses.get(Thread.currentThread());
+      boolean fills =
+          command.writes()
+              && command.name().matches(".*(SET|EXPIRE).*")
+              && miss != null
+              && miss.queried()
+              && miss.keys().equals(command.keys());
+      if (fills) {
+        caches.addAll(tables);
+      } else if (foundNothing && !command.writes()) {
+        misses.put(Thread.currentThread(), new Miss(command.keys(), false));
+      }
+      boolean writes = command.writes() && caller == Caller.OPERATION && !fills;
+      listener.accept(
+          new ObservedStatement(PREFIX + (writes ? command.name() : "access"), tables, writes ? tables : Set.of()));
+    }
+  }
+}

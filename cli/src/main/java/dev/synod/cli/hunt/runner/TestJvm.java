@@ -39,6 +39,7 @@ public final class TestJvm {
           "dev.synod.patterns.lock.DistributedLock",
           "org.objectweb.asm.ClassReader",
           "org.jspecify.annotations.Nullable",
+          "com.github.curiousoddman.rgxgen.RgxGen",
           AGENT);
 
   private TestJvm() {}

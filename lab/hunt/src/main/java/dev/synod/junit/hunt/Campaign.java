@@ -16,6 +16,10 @@ final class Campaign {
   private static final String DEADLINE = "synod.hunt.deadline";
   private static final String INSTANCES = "synod.hunt.instances";
   private static final String IGNORE = "synod.hunt.ignore";
+  private static final String GENERATE = "synod.hunt.generate";
+
+  /** A further context helps if the first has mocks, but repeats most of the search. */
+  private static final int MAX_GENERATING_CONTEXTS = 3;
 
   private final String directory = System.getProperty(SimulatedApplication.PROPERTY);
   private final EntryWriter results = new EntryWriter(Path.of(directory));
@@ -30,6 +34,8 @@ final class Campaign {
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Set<Entry> stated = ConcurrentHashMap.newKeySet();
 
+  private final Set<String> generated = ConcurrentHashMap.newKeySet();
+  private final Set<Object> generatingContexts = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hooked = new AtomicBoolean();
 
   /** Whether this JVM has since been given the directory of another hunt. */
@@ -80,5 +86,17 @@ final class Campaign {
   /** Returns the keys of the trials that any context has made. */
   Set<String> tried() {
     return tried;
+  }
+
+  /** Returns the endpoints that generated requests have reached in any context. */
+  Set<String> generated() {
+    return generated;
+  }
+
+  boolean beginsGeneration(Object configuration, List<String> endpoints) {
+    return Boolean.parseBoolean(System.getProperty(GENERATE, "true"))
+        && !generated.containsAll(endpoints)
+        && generatingContexts.size() < MAX_GENERATING_CONTEXTS
+        && generatingContexts.add(configuration);
   }
 }

@@ -11,6 +11,7 @@ import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.Schema;
 import dev.synod.junit.spring.SimulatedApplication;
+import dev.synod.junit.spring.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ public final class Hunt {
   private final Queue<Recorded> arrived = new ConcurrentLinkedQueue<>();
   private final Planner planner = new Planner();
   private final List<Candidate> pending = new ArrayList<>();
+  private Runnable generation = () -> {};
   private int classesLeft = -1;
   private boolean described;
 
@@ -96,6 +98,9 @@ public final class Hunt {
     add(new Entry.Called(recorded.call().kind(), name, use, recorded.test()));
     if (use == Entry.Use.WROTE) {
       add(new Entry.Wrote(name, List.copyOf(recorded.writes())));
+      if (Trial.isGenerated(recorded.test())) {
+        campaign.generated().add(name);
+      }
     }
     arrived.add(recorded);
   }
@@ -103,6 +108,32 @@ public final class Hunt {
   /** Adds a fact that contains no text of the application's data. */
   public void add(Entry fact) {
     campaign.addOnce(fact);
+  }
+
+  /**
+   * Sets the work that generates requests. It runs when no test does, before trials are planned.
+   */
+  public void beforeFirstTrial(Runnable generate) {
+    generation = generate;
+  }
+
+  /**
+   * Returns whether requests are to be generated in this context.
+   *
+   * @param configuration is equal for contexts that have the same beans
+   */
+  public boolean beginsGeneration(Object configuration, List<String> endpoints) {
+    return campaign.beginsGeneration(configuration, endpoints);
+  }
+
+  /** Returns the time in epoch milliseconds at which the generation must leave room for trials. */
+  public long endOfGeneration() {
+    return campaign.endOfShare(PARTS_AT_THE_END);
+  }
+
+  /** Returns the states before the calls that have no trials yet. */
+  public List<State> recordedStates() {
+    return arrived.stream().map(Recorded::before).toList();
   }
 
   /** Adds the operations that the application declares. */
@@ -187,6 +218,8 @@ public final class Hunt {
   }
 
   private void explore(int parts) {
+    generation.run();
+    generation = () -> {};
     plan();
     explore(campaign.endOfShare(parts), Candidate.Priority.PAIR_ON_TWO_INSTANCES);
   }

@@ -94,6 +94,25 @@ public final class SimulatedApplication {
     }
   }
 
+  /**
+   * Gives the running application the memory of a state, and the tests' clones some rows. No test
+   * may be running meanwhile.
+   *
+   * @param rows those of each database; none if the rows are to stay
+   * @throws Obstacle.Met if that is not possible
+   */
+  public void restore(State state, List<Dump> rows) {
+    try {
+      if (!rows.isEmpty()) {
+        hunt.tests().load(hunt.sources(), rows);
+        hunt.application().forgetData();
+      }
+      state.memory().restore();
+    } catch (SQLException failure) {
+      throw Obstacle.of(failure).met(failure);
+    }
+  }
+
   boolean isStaged() {
     return staged;
   }

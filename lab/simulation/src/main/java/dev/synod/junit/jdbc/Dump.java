@@ -60,6 +60,9 @@ public final class Dump {
    */
   public record Table(String name, List<Column> columns, List<List<@Nullable String>> rows) {}
 
+  /** A foreign key of one column. The names are as in {@link Table} and {@link Column}. */
+  public record Reference(String column, String parent, String parentColumn) {}
+
   private final Layout layout;
   private final List<Table> tables;
   private final List<Counter> counters;
@@ -85,6 +88,18 @@ public final class Dump {
     Layout.Column stored = shape.columns().get(table.columns().indexOf(column));
     return stored.unique()
         && shape.foreignKeys().stream().noneMatch(key -> key.columns().contains(stored.spelling()));
+  }
+
+  /** Returns the foreign keys of one of these tables that have one column. */
+  public List<Reference> references(Table table) {
+    return layout.tables().get(tables.indexOf(table)).foreignKeys().stream()
+        .filter(key -> key.columns().size() == 1)
+        .map(key ->
+            new Reference(
+                key.columns().getFirst().toLowerCase(Locale.ROOT),
+                key.parent().substring(key.parent().indexOf('.') + 1).toLowerCase(Locale.ROOT),
+                key.parentColumns().getFirst().toLowerCase(Locale.ROOT)))
+        .toList();
   }
 
   /** Returns how SQL names those of its tables that have one of these names. */

@@ -7,6 +7,7 @@ import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.remote.ActiveRun;
 import jakarta.servlet.Filter;
 import java.lang.reflect.Constructor;
+import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +31,19 @@ import org.springframework.web.context.WebApplicationContext;
 public final class Dispatcher {
 
   /** In simulated time. */
-  private static final long ASYNC_TIMEOUT_MILLIS = 60_000;
+  private static final Duration ASYNC_TIMEOUT = Duration.ofMinutes(1);
+
+  /**
+   * A request that has been served.
+   *
+   * @param result null if the servlet has thrown an exception
+   * @param failure the exception of the handler, also if it has become a response
+   */
+  public record Exchange(
+      MockHttpServletRequest request,
+      @Nullable MvcResult result,
+      @Nullable Throwable failure,
+      Reply reply) {}
 
   private final Wiring wiring;
   private final Function<ApplicationContext, MockMvc> factory;
@@ -120,6 +133,12 @@ public final class Dispatcher {
   }
 
   Reply send(ApplicationContext context, HttpContent content, Visit recorded) {
+    return exchange(context, content, recorded, ASYNC_TIMEOUT).reply();
+  }
+
+  /** Serves a request in an instance, and waits for an asynchronous result up to a timeout. */
+  public Exchange exchange(
+      ApplicationContext context, HttpContent content, Visit recorded, Duration timeout) {
     MockMvc mvc = in(context);
     Visit visit =
         Invocation.unsimulated(() -> recorded.copy(new Copier(wiring, context, Substitution.NONE)));
@@ -130,16 +149,18 @@ public final class Dispatcher {
     try {
       MvcResult result = mvc.perform(servlets -> request).andReturn();
       if (request.isAsyncStarted()) {
-        result.getAsyncResult(ASYNC_TIMEOUT_MILLIS);
+        result.getAsyncResult(timeout.toMillis());
         mvc.perform(MockMvcRequestBuilders.asyncDispatch(result));
       }
-      return Invocation.unsimulated(() -> Reply.of(result));
+      Reply reply = Invocation.unsimulated(() -> Reply.of(result));
+      return new Exchange(request, result, result.getResolvedException(), reply);
     } catch (Exception thrown) {
       // The servlet wraps every error, including the one that ends a thread in a crash.
-      if (thrown.getCause() instanceof Error error) {
+      if (thrown.getCause() instanceof Error error
+          && !(error instanceof StackOverflowError || error instanceof LinkageError)) {
         throw error;
       }
-      return Reply.thrown(thrown);
+      return new Exchange(request, null, thrown, Reply.thrown(thrown));
     }
   }
 }

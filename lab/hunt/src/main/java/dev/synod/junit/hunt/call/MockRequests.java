@@ -14,12 +14,15 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.mock.web.MockMultipartHttpServletRequest;
 import org.springframework.mock.web.MockPart;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
+import org.springframework.util.ClassUtils;
 
 /** Builds the servlet request of one repetition. */
 final class MockRequests {
 
   private static final String PROCESSORS =
       Visit.SECURITY_TEST + "web.servlet.request.SecurityMockMvcRequestPostProcessors";
+
+  private static final boolean HAS_PROCESSORS = ClassUtils.isPresent(PROCESSORS, null);
 
   private MockRequests() {}
 
@@ -37,7 +40,9 @@ final class MockRequests {
       request.setSession(session);
       request.setRequestedSessionId(visit.sessionId());
     }
-    if (visit.user() != null) {
+    if (visit.user() != null && !HAS_PROCESSORS) {
+      request.setAttribute(Visit.SECURITY_CONTEXT, ThreadContext.securityContext(visit.user()));
+    } else if (visit.user() != null) {
       process(request, "securityContext", ThreadContext.securityContext(visit.user()));
     }
     return request;

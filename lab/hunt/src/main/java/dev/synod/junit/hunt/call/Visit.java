@@ -33,6 +33,15 @@ public record Visit(
   /** The two ends of the connection. */
   public record Server(String scheme, String name, int port, boolean secure, String client) {}
 
+  /** The attribute in which the filters of Spring Security look for a user by default. */
+  public static final String SECURITY_CONTEXT =
+      "org.springframework.security.web.context.RequestAttributeSecurityContextRepository"
+          + ".SPRING_SECURITY_CONTEXT";
+
+  /** The attribute that {@code CsrfFilter.skipRequest} sets. */
+  public static final String SKIP_CSRF =
+      "SHOULD_NOT_FILTERorg.springframework.security.web.csrf.CsrfFilter";
+
   static final String SECURITY_TEST = "org.springframework.security.test.";
 
   /**
@@ -52,15 +61,7 @@ public record Visit(
         attributes.put(name, value);
       }
     }
-    Map<String, Object> state = new LinkedHashMap<>();
     HttpSession session = request.getSession(false);
-    if (session != null) {
-      for (String name : Collections.list(session.getAttributeNames())) {
-        if (!name.startsWith("org.springframework.web.")) {
-          state.put(name, session.getAttribute(name));
-        }
-      }
-    }
     return new Visit(
             new Server(
                 request.getScheme(),
@@ -75,8 +76,22 @@ public record Visit(
             mock ? request.getUserPrincipal() : null,
             attributes,
             session == null ? null : session.getId(),
-            state)
+            sessionOf(request))
         .copy(new Copier(wiring, wiring.context(), Call.Substitution.NONE));
+  }
+
+  /** Returns the attributes of a request's session, without those of Spring MVC. */
+  public static Map<String, Object> sessionOf(HttpServletRequest request) {
+    Map<String, Object> state = new LinkedHashMap<>();
+    HttpSession session = request.getSession(false);
+    if (session != null) {
+      for (String name : Collections.list(session.getAttributeNames())) {
+        if (!name.startsWith("org.springframework.web.")) {
+          state.put(name, session.getAttribute(name));
+        }
+      }
+    }
+    return state;
   }
 
   /** The filters and the servlet set the other attributes again. */

@@ -113,7 +113,7 @@ public final class Planner {
         || !(Traits.affects(earlier, later) || Traits.affects(later, earlier))) {
       return;
     }
-    String key = key(earlier, later);
+    String key = key(earlier, later) + variation(earlier, later);
     Priority priority =
         Traits.writeSameTable(earlier, later) || !later.reply().succeeded()
             ? ofWriters(earlier, later)
@@ -132,6 +132,20 @@ public final class Planner {
     if (Traits.isBatch(later) && !Traits.isBatch(earlier) && Traits.inserts(earlier)) {
       offer("polling " + key, Priority.WRITER_AND_READER, Scripts.polling(earlier, later), true);
     }
+  }
+
+  /**
+   * Tells apart the pairs within one path that deserve trials of their own: two partial updates,
+   * and a generated request with each of its variants.
+   */
+  private String variation(Recorded earlier, Recorded later) {
+    String path = Traits.path(later);
+    List<Recorded> alike = ofTest.stream().filter(each -> Traits.path(each).equals(path)).toList();
+    if (Traits.updateOtherFields(earlier, later)) {
+      return " in part";
+    }
+    boolean isOriginal = Trial.isGenerated(later.test()) && alike.indexOf(earlier) == 0;
+    return isOriginal && alike.size() > 1 ? " variant " + alike.size() : "";
   }
 
   /** The application may reject a cookie that it has yet to issue, so these are speculative. */

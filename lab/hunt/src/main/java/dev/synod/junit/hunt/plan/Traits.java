@@ -110,6 +110,13 @@ public final class Traits {
         && (!updates(one) || Choices.of(one.call()).equals(Choices.of(other.call())));
   }
 
+  /** Whether two calls of one operation each pass a field that the other lacks. */
+  static boolean updateOtherFields(Recorded one, Recorded other) {
+    return one.call().name().equals(other.call().name())
+        && !fieldNames(one).containsAll(fieldNames(other))
+        && !fieldNames(other).containsAll(fieldNames(one));
+  }
+
   /** Whether two calls are the same in all their values. */
   static boolean areEqual(Call one, Call other) {
     return one.name().equals(other.name())

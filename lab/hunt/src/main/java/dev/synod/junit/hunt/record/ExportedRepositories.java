@@ -1,8 +1,6 @@
 package dev.synod.junit.hunt.record;
 
-import dev.synod.junit.hunt.result.Operation;
-import dev.synod.junit.hunt.result.Operation.Input;
-import dev.synod.junit.hunt.result.Operation.Source;
+import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.reflect.Members;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +14,13 @@ final class ExportedRepositories {
 
   private ExportedRepositories() {}
 
-  static List<Operation> of(ApplicationContext context) {
+  static List<Endpoint> of(ApplicationContext context) {
     String mappings = CORE + "mapping.RepositoryResourceMappings";
     Object resources =
         ClassUtils.isPresent(mappings, null)
             ? context.getBeanProvider(Members.require(mappings)).getIfUnique()
             : null;
-    List<Operation> all = new ArrayList<>();
+    List<Endpoint> all = new ArrayList<>();
     if (resources instanceof Iterable<?> repositories) {
       Object settings =
           context.getBean(Members.require(CORE + "config.RepositoryRestConfiguration"));
@@ -38,24 +36,20 @@ final class ExportedRepositories {
     return all;
   }
 
-  private static List<Operation> of(Object resource, String kind, String route) {
+  private static List<Endpoint> of(Object resource, String kind, String route) {
     Object type = Members.get(Members.require(CORE + "mapping.ResourceType"), "valueOf", kind);
     Object verbs =
         Members.get(Members.get(resource, "getSupportedHttpMethods"), "getMethodsFor", type);
-    List<Operation> operations = new ArrayList<>();
+    List<Endpoint> endpoints = new ArrayList<>();
     for (Object verb : (Iterable<?>) verbs) {
-      List<Input> inputs = new ArrayList<>();
-      if (route.endsWith("{id}")) {
-        inputs.add(new Input(Source.PATH, "id", "1"));
-      }
-      if (!verb.toString().equals("DELETE")) {
-        String body = Examples.json((Class<?>) Members.get(resource, "getDomainType"));
-        inputs.add(new Input(Source.BODY, "application/json", body));
-      }
-      if (Endpoints.WRITES.contains(verb.toString())) {
-        operations.add(new Operation(Operation.Kind.ENDPOINT, verb + " " + route, null, inputs));
+      Class<?> body =
+          verb.toString().equals("DELETE")
+              ? null
+              : (Class<?>) Members.get(resource, "getDomainType");
+      if (Endpoint.WRITES.contains(verb.toString())) {
+        endpoints.add(new Endpoint(Route.of(verb.toString(), route, body), null));
       }
     }
-    return operations;
+    return endpoints;
   }
 }

@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.record;
 
-import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.hunt.result.Place;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.servlet.function.RequestPredicate;
@@ -21,18 +20,16 @@ import org.springframework.web.servlet.function.RouterFunctions;
 /** The write routes of the application's router functions. */
 final class FunctionalRoutes {
 
-  private static final Pattern VARIABLE = Pattern.compile("\\{\\*?(\\w+)");
-
   private final Place place;
   private final Deque<RequestPredicate> enclosing = new ArrayDeque<>();
-  private final List<Operation> found = new ArrayList<>();
+  private final List<Endpoint> found = new ArrayList<>();
 
   private FunctionalRoutes(Place place) {
     this.place = place;
   }
 
-  static List<Operation> of(ConfigurableApplicationContext context, MainClasses main) {
-    List<Operation> all = new ArrayList<>();
+  static List<Endpoint> of(ConfigurableApplicationContext context, MainClasses main) {
+    List<Endpoint> all = new ArrayList<>();
     var factory = context.getBeanFactory();
     for (String name : context.getBeanNamesForType(RouterFunction.class, false, false)) {
       Method source =
@@ -96,15 +93,9 @@ final class FunctionalRoutes {
               }));
       path.append(paths.isEmpty() ? "" : paths.getFirst());
     }
-    List<Operation.Input> inputs =
-        VARIABLE
-            .matcher(path)
-            .results()
-            .map(each -> new Operation.Input(Operation.Source.PATH, each.group(1), "1"))
-            .toList();
     for (String verb : verbs) {
-      if (Endpoints.WRITES.contains(verb)) {
-        found.add(new Operation(Operation.Kind.ENDPOINT, verb + " " + path, place, inputs));
+      if (Endpoint.WRITES.contains(verb)) {
+        found.add(new Endpoint(Route.of(verb, path.toString(), null), place));
       }
     }
   }

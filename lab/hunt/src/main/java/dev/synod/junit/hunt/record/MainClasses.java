@@ -20,6 +20,7 @@ import org.springframework.util.ClassUtils;
 /** Tells the classes of the application from those of its tests and of libraries. */
 final class MainClasses {
 
+  private final MergedContextConfiguration configuration;
   private final OwnCode own;
   private final Optional<Class<?>> application;
 
@@ -27,6 +28,7 @@ final class MainClasses {
   private final boolean besideTests;
 
   MainClasses(MergedContextConfiguration configuration) {
+    this.configuration = configuration;
     this.own = new OwnCode(configuration.getTestClass(), List.of());
     this.application =
         Arrays.stream(configuration.getClasses())
@@ -34,6 +36,10 @@ final class MainClasses {
                 type -> AnnotatedElementUtils.hasAnnotation(type, SpringBootConfiguration.class))
             .findFirst();
     this.besideTests = application.map(own::isBesideTest).orElse(false);
+  }
+
+  MergedContextConfiguration configuration() {
+    return configuration;
   }
 
   OwnCode own() {

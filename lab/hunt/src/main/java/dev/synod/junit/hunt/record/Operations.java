@@ -3,6 +3,7 @@ package dev.synod.junit.hunt.record;
 import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.call.BeanMethod.Trigger;
 import dev.synod.junit.hunt.call.Wiring;
+import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.reflect.Members;
@@ -148,7 +149,7 @@ final class Operations {
   List<Operation> declared() {
     List<Operation> all = new ArrayList<>();
     if (RecordedContext.SERVLETS) {
-      all.addAll(Routes.of(wiring.context(), main));
+      all.addAll(Endpoint.operations(Routes.of(wiring.context(), main)));
     }
     beanClasses.get().forEach(type -> all.addAll(listenersAndJobs(type)));
     return all;
@@ -199,7 +200,7 @@ final class Operations {
                         new Operation.Input(
                             Operation.Source.ARGUMENT,
                             each.getName(),
-                            Examples.json(each.getParameterizedType())))
+                            Route.exampleOf(each.getParameterizedType())))
                     .toList()))
         .sorted(Comparator.comparing(Operation::name))
         .toList();

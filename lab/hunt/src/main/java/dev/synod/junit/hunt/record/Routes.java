@@ -1,6 +1,8 @@
 package dev.synod.junit.hunt.record;
 
-import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.generate.Route;
+import dev.synod.junit.hunt.result.Operation.Input;
+import dev.synod.junit.hunt.result.Operation.Source;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -8,12 +10,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.mvc.condition.NameValueExpression;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
@@ -30,35 +35,56 @@ final class Routes {
 
   private Routes() {}
 
-  static List<Operation> of(ConfigurableApplicationContext context, MainClasses main) {
-    List<Operation> all = new ArrayList<>(FunctionalRoutes.of(context, main));
+  static List<Endpoint> of(ConfigurableApplicationContext context, MainClasses main) {
+    List<Endpoint> all = new ArrayList<>(FunctionalRoutes.of(context, main));
     all.addAll(ExportedRepositories.of(context));
     for (RequestMappingHandlerMapping mapping : mappings(context)) {
       mapping
           .getHandlerMethods()
           .forEach((info, handler) -> {
             if (main.has(handler.getBeanType())) {
-              Endpoints.of(
-                      handler.getBeanType(),
-                      handler.getMethod(),
-                      info.getMethodsCondition().getMethods(),
-                      patternOf(info),
-                      info.getConsumesCondition().getConsumableMediaTypes().stream()
-                          .map(Object::toString)
-                          .toList())
-                  .forEach(each ->
-                      all.add(
-                          each.named(
-                              nameOf(
-                                  each.name().split(" ", 2)[0],
-                                  info,
-                                  handler.getMethod(),
-                                  context))));
+              Endpoints.namesOf(info.getMethodsCondition().getMethods())
+                  .forEach(verb -> all.add(endpoint(verb, info, handler, context)));
             }
           });
     }
-    all.sort(Comparator.comparing(Operation::name));
+    all.sort(Comparator.comparing(each -> each.route().name()));
     return all;
+  }
+
+  private static Endpoint endpoint(
+      String verb,
+      RequestMappingInfo info,
+      HandlerMethod handler,
+      ConfigurableApplicationContext context) {
+    Method method = handler.getMethod();
+    var conditions =
+        new Route.Conditions(
+            info.getConsumesCondition().getConsumableMediaTypes().stream()
+                .map(Object::toString)
+                .toList(),
+            Stream.concat(
+                    demanded(Source.QUERY, info.getParamsCondition().getExpressions()),
+                    demanded(Source.HEADER, info.getHeadersCondition().getExpressions()))
+                .toList());
+    String name = nameOf(verb, info, method, context);
+    return new Endpoint(
+        Route.of(
+            name,
+            patternOf(info),
+            handler.getBeanType(),
+            method,
+            conditions,
+            context.getEnvironment()),
+        Places.of(method));
+  }
+
+  private static Stream<Input> demanded(
+      Source source, Set<NameValueExpression<String>> conditions) {
+    return conditions.stream()
+        .filter(each -> !each.isNegated())
+        .map(each ->
+            new Input(source, each.getName(), Objects.requireNonNullElse(each.getValue(), "1")));
   }
 
   private static List<RequestMappingHandlerMapping> mappings(

@@ -41,13 +41,18 @@ record Requests(Types types, Values values, Users users, Credentials credentials
     addContent(call, links);
     boolean replaced = addHeaders(call.content(), links);
     Object user = addVisit(call.visit(), links);
-    boolean attached = user != null && call.dispatcher().hasFilters() && Users.canBeAttached();
+    boolean attached = user != null && call.dispatcher().hasFilters();
     if (user != null && attached) {
-      links.add(Code.call(".with", users.attachment(user)));
+      links.add(
+          Users.canBeAttached()
+              ? Code.call(".with", users.attachment(user))
+              : users.attribute(user));
     }
     // An application may demand the token of each request that has no Authorization header.
     if (Users.canBeAttached() && (hasCsrf(call) || (replaced && !verb.equals("get")))) {
       links.add(Code.call(".with", users.processor("csrf")));
+    } else if (call.visit().attributes().containsKey(Visit.SKIP_CSRF)) {
+      links.add(Code.call(".requestAttr", Code.text(Visit.SKIP_CSRF), Code.of("true")));
     }
     Code binding = user == null || attached ? null : users.binding(user);
     String builder = file.type("org.springframework.test.web.servlet.RequestBuilder");

@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.writer;
 
+import dev.synod.junit.hunt.call.Visit;
 import dev.synod.junit.outcome.Value;
 import dev.synod.junit.reflect.Members;
 import java.net.URL;
@@ -40,6 +41,15 @@ record Users(Types types, Values values, Fixture fixture, ApplicationContext con
   Code binding(Object user) {
     String holder = types.file().type(SECURITY + "core.context.SecurityContextHolder");
     return Code.call(holder + ".getContext().setAuthentication", authentication(user));
+  }
+
+  /** Returns the call that attaches a user to a request without spring-security-test. */
+  Code attribute(Object user) {
+    String holder = types.file().type(SECURITY + "core.context.SecurityContextImpl");
+    return Code.call(
+        ".requestAttr",
+        Code.text(Visit.SECURITY_CONTEXT),
+        Code.call("new " + holder, authentication(user)));
   }
 
   /** Returns the post-processor that attaches a user to a request. */

@@ -495,12 +495,12 @@ class RecordingTest {
     assertThat(declared.get(5).place().toString()).matches("Kiosk\\.java:\\d+");
     assertThat(declared.get(5).inputs())
         .containsExactly(
-            new Operation.Input(Operation.Source.PATH, "shelf", "1"),
+            new Operation.Input(Operation.Source.PATH, "shelf", "2"),
             new Operation.Input(
                 Operation.Source.BODY,
                 "application/json",
-                "{\"item\": \"text\", \"count\": 1, \"due\": \"2030-01-31\", \"notes\":"
-                    + " [\"text\"]}"));
+                "{\"count\": 2, \"due\": \"2030-01-05\", \"item\": \"itemaa\","
+                    + " \"notes\": [\"notesaa\"]}"));
     assertThat(context.operations().scanned())
         .containsExactlyInAnyOrderElementsOf(
             declared.stream().filter(each -> !each.name().contains("/notes")).toList());

@@ -160,11 +160,13 @@ class ReproductionTest {
   static void hunt(@TempDir Path results, @TempDir Path classes) throws Exception {
     System.setProperty(SimulatedApplication.PROPERTY, results.toString());
     System.setProperty("synod.hunt.instances", "1");
+    System.setProperty("synod.hunt.generate", "false");
     try {
       Launch.allPass(Visits.class);
     } finally {
       System.clearProperty(SimulatedApplication.PROPERTY);
       System.clearProperty("synod.hunt.instances");
+      System.clearProperty("synod.hunt.generate");
     }
     read(results);
     Map<String, String> texts = new TreeMap<>();

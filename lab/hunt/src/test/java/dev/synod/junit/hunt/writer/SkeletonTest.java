@@ -21,35 +21,22 @@ class SkeletonTest {
 
   private static final List<Operation> OPERATIONS =
       List.of(
-          endpoint("DELETE /api/shelves/{id}"),
-          endpoint("DELETE /api/articles/{id}"),
-          endpoint("POST /api/articles/{id}/publish", new Input(Source.QUERY, "shelveId", "1")),
-          endpoint("PUT /api/articles/{id:\\d{1,3}}", json("{\"id\": 1, \"title\": \"100%\"}")),
-          endpoint("POST /users", json("{\"name\": \"text\", \"email\": \"user@example.com\"}")),
+          endpoint("DELETE /api/shelves/{id}", new Input(Source.PATH, "id", "2")),
+          endpoint("POST /api/publish", new Input(Source.QUERY, "shelfId", "1")),
           endpoint(
-              "PATCH /users/{id}",
-              json("{\"name\": \"text\", \"email\": \"user@example.com\", \"on\": true}")),
-          endpoint("PUT /users/{id}/age", new Input(Source.QUERY, "years", "1")),
-          endpoint("PUT /users/{id}/state", json("{\"on\": true}")),
+              "PUT /api/articles/{id:\\d{1,3}}",
+              new Input(Source.PATH, "id", "2"),
+              json("{\"title\": \"100%\"}")),
           endpoint("POST /requests", new Input(Source.PART, "it", "[" + "1, ".repeat(40) + "1]")),
-          endpoint(
-              "POST /trips",
-              new Input(Source.HEADER, "X-Sharer-User-Id", "1"),
-              new Input(Source.HEADER, "X-Request-Id", "text"),
-              json("{\"start\": \"2030-01-31\", \"end\": \"2030-01-31\", \"ownerId\": 1}")),
-          endpoint("POST /api/articles", json("{\"id\": 1, \"shelveId\": 1, \"title\": \"text\"}")),
           endpoint("POST /api/shelves", new Input(Source.HEADER, "X-Key", "text")),
           endpoint("POST /api/classes/{class}/photo", new Input(Source.PART, "file", "")),
           endpoint("ANY /\\u000a\"é/**"),
-          endpoint("POST /logout"),
-          endpoint("POST /login"),
-          endpoint("POST /register"),
           new Operation(Kind.JOB, "Night.run", PLACE, List.of()),
           new Operation(
               Kind.LISTENER, "Night.paid", PLACE, List.of(new Input(Source.ARGUMENT, "it", "{}"))));
 
   private final String text =
-      Skeleton.of(OPERATIONS, Set.of("POST /login"), SkeletonTest.class.getName()).text();
+      Skeleton.of(OPERATIONS, Set.of(), SkeletonTest.class.getName()).text();
 
   private static Operation endpoint(String name, Input... inputs) {
     return new Operation(Kind.ENDPOINT, name, null, List.of(inputs));
@@ -60,41 +47,14 @@ class SkeletonTest {
   }
 
   @Test
-  void aResourceIsCreatedBeforeItsUsersAndDeletedAfterThem() {
-    assertThat(text)
+  void onlyTheUnreachedOperationsAreCalledAndDeletionsComeLast() {
+    Set<String> unreached = Set.of("DELETE /api/shelves/{id}", "POST /api/publish", "Night.run");
+    assertThat(Skeleton.of(OPERATIONS, unreached, SkeletonTest.class.getName()).text())
         .containsSubsequence(
-            "post(\"/register\")",
-            "// POST /login, which no other test reaches",
-            "post(\"/api/shelves\")",
-            "String shelveId = idOf(createdShelve, \"id\");",
-            "{\"shelveId\": %s, \"title\": \"text\"}",
-            "put(\"/api/articles/{id}\", articleId)",
-            "{\"id\": %s, \"title\": \"100%%\"}",
-            "post(\"/api/articles/{id}/publish\", articleId).param(\"shelveId\", shelveId)",
+            "post(\"/api/publish\").param(\"shelfId\", \"1\")",
             "call(\"shop.Jobs$Night\", \"run\");",
-            "delete(\"/api/articles/{id}\", articleId)",
-            "delete(\"/api/shelves/{id}\", shelveId)",
-            "post(\"/logout\")");
-  }
-
-  @Test
-  void eachUpdateChangesValuesAndEachPartialOneAnotherField() {
-    assertThat(String.join("\n", Code.textsIn(text)))
-        .containsPattern("/users/\\{id}\napplication/json\n *\\{\"name\": \"text\\d\"}")
-        .containsPattern(
-            "/users/\\{id}\napplication/json\n *\\{\"email\": \"user\\d@example.com\"}")
-        .containsPattern("years\n[2-9]")
-        .contains("{\"on\": false}");
-  }
-
-  @Test
-  void aHeaderNamesTheCreatedUserAndAPeriodHasALength() {
-    assertThat(text)
-        .containsSubsequence(
-            "String userId = idOf(createdUser, \"id\");",
-            ".header(\"X-Sharer-User-Id\", userId)",
-            ".header(\"X-Request-Id\", \"text\")",
-            "{\"start\": \"2030-01-31\", \"end\": \"2031-01-31\", \"ownerId\": %s}");
+            "delete(\"/api/shelves/{id}\", \"2\")")
+        .doesNotContain("/api/articles");
   }
 
   @Test

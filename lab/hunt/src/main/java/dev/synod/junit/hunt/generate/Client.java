@@ -1,0 +1,65 @@
+package dev.synod.junit.hunt.generate;
+
+import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Visit;
+import dev.synod.junit.hunt.generate.KnownRows.Row;
+import dev.synod.junit.spring.ThreadContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+
+/**
+ * The sender of requests, with what the application has given it.
+ *
+ * @param account the row of its user
+ * @param authorization the value of the header of that name
+ * @param received the fields of the response to its login, such as a refresh token
+ * @param user an Authentication of Spring Security, which is attached without a login
+ */
+record Client(
+    @Nullable Row account,
+    @Nullable String authorization,
+    @Nullable Object user,
+    Map<String, String> cookies,
+    Map<String, Object> session,
+    Map<String, String> received) {
+
+  static final Client ANONYMOUS = of(null, null, null);
+
+  static Client of(@Nullable Row account, @Nullable String authorization, @Nullable Object user) {
+    return new Client(account, authorization, user, Map.of(), Map.of(), Map.of());
+  }
+
+  List<Call.Field> headers() {
+    List<Call.Field> headers = new ArrayList<>();
+    if (authorization != null) {
+      headers.add(new Call.Field(HttpHeaders.AUTHORIZATION, authorization));
+    }
+    cookies.forEach(
+        (name, value) -> headers.add(new Call.Field(HttpHeaders.COOKIE, name + "=" + value)));
+    return headers;
+  }
+
+  Visit visit() {
+    return new Visit(
+        new Visit.Server("http", "localhost", 80, false, "127.0.0.1"),
+        "",
+        null,
+        ThreadContext.EMPTY,
+        user,
+        null,
+        Logins.HAS_SPRING_SECURITY ? Map.of(Visit.SKIP_CSRF, true) : Map.of(),
+        session.isEmpty() ? null : "generated",
+        session);
+  }
+
+  /** Returns this client with the cookies and the session that a response has left. */
+  Client after(Response response) {
+    Map<String, String> all = new TreeMap<>(cookies);
+    all.putAll(response.cookies());
+    return new Client(account, authorization, user, all, response.session(), received);
+  }
+}

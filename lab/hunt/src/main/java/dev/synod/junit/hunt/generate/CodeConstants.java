@@ -1,0 +1,199 @@
+package dev.synod.junit.hunt.generate;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The constants in the bytecode of some methods. They supply what types do not declare: the keys of
+ * a map, the permitted values of a text such as a status, and the names of roles.
+ */
+final class CodeConstants {
+
+  private static final int MAX_METHODS = 40;
+  private static final Pattern WORD = Pattern.compile("[A-Za-z][\\w:.-]{1,39}");
+  private static final Pattern QUOTED = Pattern.compile("['\"]([^'\"]+)['\"]");
+
+  /** All methods of a class that have one name, with their lambdas. */
+  private record Callee(Class<?> type, String name) {}
+
+  private final Set<String> words = new LinkedHashSet<>();
+  private final Set<String> mapKeys = new LinkedHashSet<>();
+  private final Set<String> parameterNames = new LinkedHashSet<>();
+  private final Set<String> roles = new LinkedHashSet<>();
+  private final List<Callee> callees = new ArrayList<>();
+  private final Function<Class<?>, List<Class<?>>> implementations;
+
+  private CodeConstants(Function<Class<?>, List<Class<?>>> implementations) {
+    this.implementations = implementations;
+  }
+
+  /** Returns the constants of one method. */
+  static CodeConstants of(Method method) {
+    return reachableFrom(method, type -> List.of());
+  }
+
+  /**
+   * Returns the constants of a method and of the nearest methods that it calls.
+   *
+   * @param implementations returns the classes to read for a call on a type; none for a library
+   */
+  static CodeConstants reachableFrom(
+      Method method, Function<Class<?>, List<Class<?>>> implementations) {
+    CodeConstants found = new CodeConstants(implementations);
+    found.callees.add(new Callee(method.getDeclaringClass(), method.getName()));
+    for (int at = 0; at < Math.min(found.callees.size(), MAX_METHODS); at++) {
+      String name = found.callees.get(at).name();
+      found.read(
+          found.callees.get(at).type(),
+          each -> each.equals(name) || each.startsWith("lambda$" + name + "$"));
+    }
+    return found;
+  }
+
+  /** Returns the roles and authorities that the rules and annotations of some classes check. */
+  static List<String> rolesIn(List<Class<?>> types) {
+    CodeConstants found = new CodeConstants(type -> List.of());
+    types.forEach(type -> found.read(type, name -> true));
+    return List.copyOf(found.roles);
+  }
+
+  /** Returns the one-word texts and the names of enum constants. */
+  List<String> words() {
+    return words.stream().filter(each -> !mapKeys.contains(each)).toList();
+  }
+
+  List<String> mapKeys() {
+    return List.copyOf(mapKeys);
+  }
+
+  /** Returns the arguments of {@code ServletRequest.getParameter}. */
+  List<String> parameterNames() {
+    return List.copyOf(parameterNames);
+  }
+
+  private void read(Class<?> type, Predicate<String> methods) {
+    ClassVisitor visitor =
+        new ClassVisitor(Opcodes.ASM9) {
+          @Override
+          public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            return rolesOf(descriptor);
+          }
+
+          @Override
+          public @Nullable MethodVisitor visitMethod(
+              int access, String name, String descriptor, String signature, String[] thrown) {
+            return methods.test(name) ? new Instructions(type) : null;
+          }
+        };
+    try (InputStream in = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+      if (in != null) {
+        new ClassReader(in).accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+      }
+    } catch (IOException | IllegalArgumentException unreadable) {
+      // Constants are only further options. The report names an endpoint that stays unreached.
+    }
+  }
+
+  private @Nullable AnnotationVisitor rolesOf(String annotation) {
+    if (!annotation.contains("/security/")) {
+      return null;
+    }
+    return new AnnotationVisitor(Opcodes.ASM9) {
+      @Override
+      public void visit(String name, Object value) {
+        String text = value.toString();
+        Stream.concat(Stream.of(text), QUOTED.matcher(text).results().map(each -> each.group(1)))
+            .filter(WORD.asMatchPredicate())
+            .forEach(roles::add);
+      }
+
+      @Override
+      public AnnotationVisitor visitArray(String name) {
+        return this;
+      }
+    };
+  }
+
+  /** Attributes each constant to the next call that has arguments. */
+  private final class Instructions extends MethodVisitor {
+
+    private final Class<?> type;
+    private final List<String> arguments = new ArrayList<>();
+
+    Instructions(Class<?> type) {
+      super(Opcodes.ASM9);
+      this.type = type;
+    }
+
+    @Override
+    public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+      return rolesOf(descriptor);
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+      if (value instanceof String text && WORD.matcher(text).matches()) {
+        arguments.add(text);
+      }
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+      if (opcode == Opcodes.GETSTATIC
+          && descriptor.equals("L" + owner + ";")
+          && !owner.matches("java/.*|org/springframework/http/.*")) {
+        arguments.add(name);
+      }
+    }
+
+    @Override
+    public void visitMethodInsn(
+        int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+      follow(owner.replace('/', '.'), name);
+      if (descriptor.startsWith("()") || arguments.isEmpty()) {
+        return;
+      }
+      if (owner.matches(".*(Map|Node)") && name.matches("get(OrDefault)?|containsKey|has|path")) {
+        mapKeys.add(arguments.getFirst());
+      } else if (name.equals("getParameter")) {
+        parameterNames.add(arguments.getLast());
+      } else if (name.matches("has(Any|All)?(Role|Authorit|Scope).*")) {
+        roles.addAll(arguments);
+      } else if (name.matches("equals.*|contains|of|asList|(find|get|exists)\\w*By.*")) {
+        words.addAll(arguments);
+      }
+      arguments.clear();
+    }
+
+    private void follow(String owner, String name) {
+      if (owner.startsWith("java.") || !ClassUtils.isPresent(owner, type.getClassLoader())) {
+        return;
+      }
+      Class<?> declared = ClassUtils.resolveClassName(owner, type.getClassLoader());
+      for (Class<?> each : implementations.apply(declared)) {
+        if (each.isEnum()) {
+          Arrays.stream(each.getEnumConstants()).forEach(it -> words.add(((Enum<?>) it).name()));
+        } else if (!callees.contains(new Callee(each, name))) {
+          callees.add(new Callee(each, name));
+        }
+      }
+    }
+  }
+}

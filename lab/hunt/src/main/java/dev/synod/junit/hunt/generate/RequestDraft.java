@@ -1,0 +1,346 @@
+package dev.synod.junit.hunt.generate;
+
+import dev.synod.junit.hunt.generate.KnownRows.Referent;
+import dev.synod.junit.hunt.generate.KnownRows.Row;
+import dev.synod.junit.hunt.generate.Shape.Property;
+import dev.synod.junit.hunt.result.Operation.Input;
+import dev.synod.junit.hunt.result.Operation.Source;
+import dev.synod.junit.outcome.Documents;
+import dev.synod.junit.outcome.Value;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The values of one request, and the decisions that have led to them. */
+final class RequestDraft {
+
+  /**
+   * A point at which a request could be different.
+   *
+   * @param field the words of the field's name; empty if the decision concerns the whole request
+   */
+  record Decision(String name, String field, int options, Subject subject) {}
+
+  /** What a decision selects, in the order in which a search varies them. */
+  enum Subject {
+    REQUEST(0),
+    ROW(1),
+    STRUCTURE(2),
+    /** An enum constant, a boolean or a number. */
+    QUANTITY(3),
+    TEXT(4);
+
+    /** How unlikely another option is to make a refused request succeed. */
+    final int distance;
+
+    Subject(int distance) {
+      this.distance = distance;
+    }
+  }
+
+  /**
+   * The surroundings of a field.
+   *
+   * @param siblings the words of the names of the enclosing object's fields
+   * @param depth the number of enclosing objects
+   */
+  private record Position(
+      Source source, String path, List<String> nouns, String siblings, int depth) {
+
+    Position at(Property property) {
+      return new Position(source, path + "." + property.name(), nouns, siblings, depth);
+    }
+  }
+
+  /** A value, with the row that it is taken from. */
+  private record Option(Value value, @Nullable Row row) {}
+
+  private static final int ROWS_PER_FIELD = 4;
+  private static final int MAX_ELEMENTS = 20;
+  private static final Option OMITTED = new Option(Value.NULL, null);
+  private static final Pattern IDENTIFIER =
+      Pattern.compile("(?!.*mail).*\\b(uu)?ids?\\b.*|version");
+
+  private final Route route;
+  private final Choices choices;
+  private final ScalarValues values;
+  private final KnownRows rows;
+  private final Client client;
+  private final Map<String, Decision> decisions = new LinkedHashMap<>();
+  private final List<Input> inputs = new ArrayList<>();
+
+  /** The rows that the request names, by the field that names each. */
+  private final Map<String, Row> named = new LinkedHashMap<>();
+
+  private int optionalFields;
+
+  RequestDraft(Route route, Choices choices, ScalarValues values, KnownRows rows, Client client) {
+    this.route = route;
+    this.choices = choices;
+    this.values = values;
+    this.rows = rows;
+    this.client = client;
+    inputs.addAll(route.conditions().fixed());
+    String siblings = wordsOf(route.parameters().stream().map(Route.Parameter::property).toList());
+    for (Route.Parameter each : route.parameters()) {
+      Property property = each.property();
+      if (inputs.stream()
+          .noneMatch(it -> it.source() == each.source() && it.name().equals(property.name()))) {
+        List<String> nouns = route.nounsBefore(property.name());
+        Position top = new Position(each.source(), each.source().name(), nouns, siblings, 0);
+        inputs.addAll(RequestEncoding.inputs(route, each, valueOf(property, top.at(property))));
+      }
+    }
+  }
+
+  List<Input> inputs() {
+    return List.copyOf(inputs);
+  }
+
+  List<Decision> decisions() {
+    return List.copyOf(decisions.values());
+  }
+
+  /** Returns whether the request names two rows of one table, as a transfer does. */
+  boolean namesTwoRowsOfATable() {
+    Set<Row> distinct = new HashSet<>(named.values());
+    return distinct.stream().map(Row::table).distinct().count() < distinct.size();
+  }
+
+  private int decide(String name, String field, int options, Subject subject) {
+    decisions.put(name, new Decision(name, ScalarValues.wordsOf(field), options, subject));
+    return choices.at(name) % options;
+  }
+
+  private static String wordsOf(List<Property> properties) {
+    return String.join(
+        " ", properties.stream().map(it -> ScalarValues.wordsOf(it.name())).toList());
+  }
+
+  /** Returns {@link Value#NULL} for a field that is left out. */
+  private Value valueOf(Property property, Position position) {
+    return switch (property.shape()) {
+      case Shape.Scalar scalar -> scalar(property, scalar.type(), position);
+      case Shape.Sequence sequence -> sequence(property, sequence.element(), position);
+      case Shape.Struct struct ->
+          position.depth() == 0
+              ? root(property, struct, position)
+              : nested(property, struct, position);
+      case Shape.Upload upload ->
+          decide(position.path(), property.name(), 2, Subject.STRUCTURE) == 0
+              ? RequestEncoding.FILE
+              : Value.NULL;
+    };
+  }
+
+  /** The collections of an entity are usually the inverse sides of relations, and stay empty. */
+  private Value sequence(Property property, Shape element, Position position) {
+    boolean inverse =
+        property.constraints().has("(One|Many)ToMany") && !property.constraints().isRequired();
+    int option = decide(position.path() + "[]", property.name(), 2, Subject.STRUCTURE);
+    Value one =
+        inverse == (option == 0) || leavesOut(property, position)
+            ? Value.NULL
+            : valueOf(new Property(property.name(), element, Constraints.REQUIRED), position);
+    int size = Math.clamp(property.constraints().minLength(), 1, MAX_ELEMENTS);
+    return new Value.Items(Collections.nCopies(one.equals(Value.NULL) ? 0 : size, one));
+  }
+
+  private Value root(Property property, Shape.Struct struct, Position position) {
+    Value fields = fields(property, struct, position, true);
+    return Constraints.of(struct.type().getAnnotations())
+        .text("Json(Root|Type)Name", "value")
+        .filter(name -> decide(position.path(), name, 2, Subject.REQUEST) == 1)
+        .<Value>map(name -> new Value.Fields(Map.of(name, fields)))
+        .orElse(fields);
+  }
+
+  /** An object refers to a row, describes a new one, is left out, or is converted from a text. */
+  private Value nested(Property property, Shape.Struct struct, Position position) {
+    if (struct.properties().isEmpty() || leavesOut(property, position)) {
+      return Value.NULL;
+    }
+    boolean converted = position.source() == Source.QUERY && struct.isEntity();
+    int option = decide(position.path() + "{}", property.name(), 4, Subject.STRUCTURE);
+    return switch ((option + (converted ? 3 : 0)) % 4) {
+      case 0 -> fields(property, struct, position, true);
+      case 1 -> fields(property, struct, position, false);
+      case 2 -> Value.NULL;
+      default -> scalar(property, Object.class, position);
+    };
+  }
+
+  private Value fields(Property property, Shape.Struct struct, Position outer, boolean withId) {
+    List<String> nouns = new ArrayList<>(List.of(struct.type().getSimpleName(), property.name()));
+    nouns.addAll(outer.nouns());
+    String siblings = wordsOf(struct.properties());
+    Position inner = new Position(outer.source(), outer.path(), nouns, siblings, outer.depth() + 1);
+    Map<String, Value> fields = new HashMap<>();
+    for (Property each : struct.properties()) {
+      boolean omitted = each.constraints().has("Null") || (!withId && isOwnId(each));
+      fields.put(each.name(), omitted ? Value.NULL : valueOf(each, inner.at(each)));
+    }
+    fields.values().removeIf(Value.NULL::equals);
+    return new Value.Fields(fields);
+  }
+
+  private static boolean isOwnId(Property property) {
+    return property.name().matches("id|version") || property.constraints().has("GeneratedValue");
+  }
+
+  /** Option 1 leaves out all optional fields, and option 1 + n keeps only the n-th. */
+  private boolean leavesOut(Property property, Position position) {
+    boolean isWholeBody = position.depth() == 0 && position.source() != Source.QUERY;
+    if (isWholeBody || property.constraints().isRequired()) {
+      return false;
+    }
+    decide(Choices.FIELDS, "", 2, Subject.REQUEST);
+    int option = choices.at(Choices.FIELDS);
+    return option > 0 && option - 1 != ++optionalFields;
+  }
+
+  private Value scalar(Property property, Class<?> type, Position position) {
+    String name = property.name();
+    boolean identifies = IDENTIFIER.matcher(ScalarValues.wordsOf(name)).matches();
+    if (!identifies && leavesOut(property, position)) {
+      return Value.NULL;
+    }
+    List<Option> fresh =
+        values.of(type, name, property.constraints(), position.siblings()).stream()
+            .map(each -> new Option(each, null))
+            .toList();
+    boolean isChoice = type.isEnum() || type == Boolean.class;
+    List<Option> stored = isChoice ? List.of() : stored(name, type, position, identifies);
+    boolean refers =
+        !stored.isEmpty()
+            && (identifies
+                || position.source() == Source.PATH
+                || property.shape() instanceof Shape.Struct
+                || (type == String.class && decide(Choices.STORED, "", 2, Subject.REQUEST) == 1));
+    List<Option> options = new ArrayList<>(refers ? stored : fresh.stream().limit(2).toList());
+    options.addAll(refers ? fresh.stream().limit(1).toList() : stored);
+    if (position.source() != Source.PATH && !isOwnId(property)) {
+      options.addAll(property.constraints().isRequired() ? List.of() : List.of(OMITTED));
+    } else if (position.source() != Source.PATH) {
+      // The application assigns the ID of a new row.
+      boolean creates = !refers || (position.depth() == 1 && route.method().equals("POST"));
+      options.add(creates ? 0 : options.size(), OMITTED);
+    }
+    options.addAll(fresh);
+    Subject subject =
+        refers || identifies
+            ? Subject.ROW
+            : isChoice || Number.class.isAssignableFrom(type) ? Subject.QUANTITY : Subject.TEXT;
+    return take(options.stream().distinct().toList(), name, position, subject);
+  }
+
+  private Value take(List<Option> options, String field, Position position, Subject subject) {
+    if (options.isEmpty()) {
+      return Value.NULL;
+    }
+    Option taken = options.get(decide(position.path(), field, options.size(), subject));
+    if (taken.row() != null && subject == Subject.ROW) {
+      named.putIfAbsent(field, taken.row());
+    }
+    return taken.value();
+  }
+
+  /** Returns the values that the rows and the client's login have for a field. */
+  private List<Option> stored(String field, Class<?> type, Position position, boolean identifies) {
+    if (ScalarValues.PASSWORD_NAME.matcher(ScalarValues.wordsOf(field)).find()) {
+      return List.of();
+    }
+    Optional<Referent> referent =
+        rows.referent(field, position.nouns())
+            .or(() ->
+                identifies || position.source() == Source.PATH
+                    ? rows.referent("id", position.nouns())
+                    : Optional.empty());
+    List<Option> options = new ArrayList<>();
+    if (referent.isPresent()) {
+      List<Row> preferred = preferredRows(referent.get(), field, position);
+      preferred.forEach(row -> add(options, row.at(referent.get().column()), row, type));
+      if (rows.keyOf(referent.get().table()).equals(Optional.of(referent.get().column()))) {
+        // The API may identify a row by its name or a public ID, in place of the primary key.
+        preferred.stream().limit(1).forEach(row -> addTexts(options, row, type));
+      }
+    }
+    add(options, Optional.ofNullable(client.received().get(field)), null, type);
+    Row account = client.account();
+    if (referent.isEmpty() && account != null && route.mentions(Logins.LOGIN)) {
+      addTexts(options, account, type);
+    }
+    return options;
+  }
+
+  private static void addTexts(List<Option> options, Row row, Class<?> type) {
+    row.values().values().stream()
+        .filter(
+            value -> value.matches("(?=.*\\p{L})[^$]{3,50}") && !value.matches("(?i)true|false"))
+        .limit(ROWS_PER_FIELD)
+        .forEach(value -> add(options, Optional.of(value), row, type));
+  }
+
+  private static void add(
+      List<Option> options, Optional<String> stored, @Nullable Row row, Class<?> type) {
+    stored.ifPresent(text -> {
+      boolean numeric = Number.class.isAssignableFrom(type);
+      if ((numeric || type == Object.class) && Documents.isNumber(text)) {
+        options.add(new Option(new Value.Decimal(new BigDecimal(text)), row));
+      } else if (!numeric && !text.isEmpty() && (type != UUID.class || text.length() == 36)) {
+        options.add(new Option(new Value.Text(text), row));
+      }
+    });
+  }
+
+  /**
+   * Orders the rows of a table. All requests prefer the same rows, so that they conflict. A row
+   * that belongs to the client or to another row of the request comes first.
+   */
+  private List<Row> preferredRows(Referent referent, String field, Position position) {
+    List<Row> all = new ArrayList<>(rows.of(referent.table()));
+    int order = all.size() < 2 ? 0 : decide(Choices.ROWS, "", 3, Subject.REQUEST);
+    if (order == 1) {
+      Collections.reverse(all);
+    } else if (order == 2) {
+      Collections.swap(all, 0, 1);
+    }
+    Set<Row> opposite = new HashSet<>();
+    List<Row> anchors = new ArrayList<>(Stream.ofNullable(client.account()).toList());
+    named.forEach((other, row) -> {
+      // Two fields for one column, such as "from" and "to", name different rows.
+      boolean differs =
+          !other.equals(field)
+              && !field.equals("id")
+              && rows.referent(other, position.nouns()).filter(referent::isColumnOf).isPresent();
+      (differs ? opposite : anchors).add(row);
+    });
+    all.sort(
+        Comparator.comparing((Row row) -> opposite.contains(row))
+            .thenComparingLong(row -> -ties(row, anchors)));
+    return Stream.concat(
+            all.stream().limit(ROWS_PER_FIELD - 1),
+            rows.of(referent.table()).reversed().stream().limit(1))
+        .distinct()
+        .toList();
+  }
+
+  private long ties(Row row, List<Row> anchors) {
+    return anchors.stream()
+        .filter(
+            each -> rows.identity(each).equals(rows.identity(row)) || rows.areRelated(each, row))
+        .count();
+  }
+}

@@ -1,0 +1,169 @@
+package dev.synod.junit.hunt.generate;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.generate.Shape.Property;
+import dev.synod.junit.hunt.result.Operation.Input;
+import dev.synod.junit.hunt.result.Operation.Source;
+import dev.synod.junit.outcome.Words;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.env.Environment;
+
+/** An endpoint, with the parameters that a request has to supply. */
+@Internal
+public final class Route {
+
+  /** A variable of a path, which may have a regular expression with braces of its own. */
+  public static final Pattern VARIABLE = Pattern.compile("\\{\\*?([^:{}]+)(?:[^{}]|\\{[^{}]*})*}");
+
+  /** A parameter and its place in the request. */
+  record Parameter(Source source, Property property) {}
+
+  private final String name;
+  private final String method;
+  private final String path;
+  private final @Nullable Method handler;
+  private final List<Parameter> parameters;
+  private final Conditions conditions;
+
+  /**
+   * What a mapping demands of a request besides its method and path.
+   *
+   * @param consumed the media types of the body
+   * @param fixed the query parameters and headers that select the handler
+   */
+  public record Conditions(List<String> consumed, List<Input> fixed) {
+
+    /** Those of a mapping that accepts any request. */
+    public static final Conditions NONE = new Conditions(List.of(), List.of());
+  }
+
+  private Route(
+      String name,
+      String path,
+      @Nullable Method handler,
+      List<Parameter> declared,
+      Conditions conditions) {
+    this.name = name;
+    this.method = name.split(" ", 2)[0].replace("ANY", "POST");
+    this.path = path;
+    this.handler = handler;
+    this.conditions = conditions;
+    // The variables come first and in the order of the path, so that parents precede children.
+    this.parameters =
+        Stream.concat(
+                VARIABLE.matcher(path).results().map(each -> variable(each.group(1), declared)),
+                declared.stream().filter(each -> each.source() != Source.PATH))
+            .toList();
+  }
+
+  /** A variable may be bound elsewhere, as in a {@code @ModelAttribute} method. */
+  private static Parameter variable(String name, List<Parameter> declared) {
+    Property any = new Property(name, new Shape.Scalar(Object.class), Constraints.NONE);
+    return declared.stream()
+        .filter(each -> each.source() == Source.PATH && each.property().name().equals(name))
+        .filter(each -> !(each.property().shape() instanceof Shape.Struct))
+        .findFirst()
+        .orElse(new Parameter(Source.PATH, any));
+  }
+
+  /**
+   * Returns the route of a controller's method.
+   *
+   * @param name the name of the operation, which begins with the HTTP method or {@code ANY}
+   */
+  public static Route of(
+      String name,
+      String path,
+      Class<?> controller,
+      Method handler,
+      Conditions conditions,
+      Environment settings) {
+    List<Parameter> parameters = HandlerParameters.of(controller, handler, settings);
+    return new Route(name, path, handler, parameters, conditions);
+  }
+
+  /** Returns a route that has no annotated method, with the type of its body if that is known. */
+  public static Route of(String method, String path, @Nullable Type body) {
+    List<Parameter> parameters =
+        body == null ? List.of() : List.of(new Parameter(Source.BODY, json(body)));
+    return new Route(method + " " + path, path, null, parameters, Conditions.NONE);
+  }
+
+  private static Property json(Type type) {
+    ShapeReader reader = new ShapeReader(ShapeReader.Naming.JSON, List.of());
+    return new Property("body", reader.read(ResolvableType.forType(type)), Constraints.NONE);
+  }
+
+  /** Returns an example of a type in JSON. */
+  public static String exampleOf(Type type) {
+    return of("POST", "/", type).examples().stream().map(Input::example).findFirst().orElse("");
+  }
+
+  /** Returns an example of each parameter, for a test that the user completes. */
+  public List<Input> examples() {
+    ScalarValues values = new ScalarValues(0, LocalDate.of(2030, 1, 1), List.of());
+    return new RequestDraft(this, Choices.FIRST, values, new KnownRows(), Client.ANONYMOUS)
+        .inputs();
+  }
+
+  /** Returns the name of the operation. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the HTTP method. */
+  public String method() {
+    return method;
+  }
+
+  /** Returns the pattern of the path. */
+  public String path() {
+    return path;
+  }
+
+  Optional<Method> handler() {
+    return Optional.ofNullable(handler);
+  }
+
+  List<Parameter> parameters() {
+    return parameters;
+  }
+
+  Conditions conditions() {
+    return conditions;
+  }
+
+  /** Returns the nouns that may name the table of a variable or of the body, the nearest first. */
+  List<String> nounsBefore(String variable) {
+    int end =
+        VARIABLE
+            .matcher(path)
+            .results()
+            .filter(each -> each.group(1).equals(variable))
+            .mapToInt(MatchResult::start)
+            .findFirst()
+            .orElse(path.length());
+    String literals = VARIABLE.matcher(path.substring(0, end)).replaceAll("");
+    return Stream.concat(
+            Arrays.asList(literals.split("/", -1)).reversed().stream(),
+            handler().map(each -> each.getDeclaringClass().getSimpleName()).stream())
+        .filter(each -> !each.isEmpty())
+        .toList();
+  }
+
+  /** Returns whether the path or the name of the handler contains one of some words. */
+  boolean mentions(Pattern words) {
+    String text = path + " " + handler().map(Method::getName).orElse("");
+    return words.matcher(String.join(" ", Words.of(text.replaceAll("\\W", " ")).all())).find();
+  }
+}

@@ -1,0 +1,138 @@
+package dev.synod.junit.hunt.generate;
+
+import dev.synod.junit.hunt.generate.KnownRows.Row;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.http.HttpHeaders;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.core.userdetails.UserDetailsService;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.util.ClassUtils;
+
+/** Makes clients that Spring Security accepts without a login endpoint. */
+final class SecurityUsers {
+
+  private static final String OAUTH2 = "org.springframework.security.oauth2.";
+  private static final String SUBJECT = "5e2f8c1a-7b3d-4c9e-a6f0-1d4b8e7c2a90";
+
+  private final ApplicationContext context;
+  private final Set<String> filters;
+  private final List<GrantedAuthority> checkedRoles;
+
+  private SecurityUsers(ApplicationContext context, Set<String> filters, List<String> roles) {
+    this.context = context;
+    this.filters = filters;
+    this.checkedRoles =
+        AuthorityUtils.createAuthorityList(
+            roles.stream()
+                .flatMap(each -> Stream.of(each, each.replaceFirst("^(?!ROLE_|SCOPE_)", "ROLE_")))
+                .distinct()
+                .toArray(String[]::new));
+  }
+
+  /** Returns nothing if the application has no security filters. */
+  static Optional<SecurityUsers> of(LiveApplication application) {
+    Set<String> filters =
+        application.context().getBeanProvider(SecurityFilterChain.class).stream()
+            .flatMap(chain -> chain.getFilters().stream())
+            .map(filter -> filter.getClass().getSimpleName())
+            .collect(Collectors.toSet());
+    if (filters.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> roles = CodeConstants.rolesIn(application.ownBeansOf(Object.class));
+    return Optional.of(new SecurityUsers(application.context(), filters, roles));
+  }
+
+  /** Returns a client with Basic authentication, or with the user that a form login would load. */
+  Optional<Client> withOwnRoles(Row account) {
+    return load(account)
+        .map(user -> {
+          if (!filters.contains("BasicAuthenticationFilter")) {
+            return attached(account, user, user.getAuthorities());
+          }
+          String basic =
+              HttpHeaders.encodeBasicAuth(
+                  user.getUsername().replace(":", ""),
+                  ScalarValues.PASSWORD,
+                  StandardCharsets.UTF_8);
+          return Client.of(account, "Basic " + basic, null);
+        });
+  }
+
+  /** Returns clients with every role that the application checks, which no registration grants. */
+  List<Client> withAllRoles(@Nullable Row account) {
+    Optional<UserDetails> stored = Optional.ofNullable(account).flatMap(this::load);
+    String name =
+        stored
+            .map(UserDetails::getUsername)
+            .or(() -> Stream.ofNullable(account).flatMap(SecurityUsers::namesOf).findFirst())
+            .orElse(SUBJECT);
+    if (filters.contains("BearerTokenAuthenticationFilter")
+        && ClassUtils.isPresent(OAUTH2 + "jwt.Jwt", null)) {
+      return List.of(Client.of(account, null, Tokens.of(name, checkedRoles)));
+    }
+    return List.of(
+        attached(account, stored.orElseGet(() -> new User(name, "", checkedRoles)), checkedRoles));
+  }
+
+  private static Client attached(
+      @Nullable Row account, UserDetails user, Collection<? extends GrantedAuthority> roles) {
+    return Client.of(account, null, new UsernamePasswordAuthenticationToken(user, null, roles));
+  }
+
+  private Optional<UserDetails> load(Row account) {
+    for (UserDetailsService users : context.getBeanProvider(UserDetailsService.class)) {
+      for (String name : namesOf(account).toList()) {
+        try {
+          UserDetails user = users.loadUserByUsername(name);
+          // A mock returns null, and roles that are loaded lazily fail here.
+          if (user != null && user.getAuthorities() != null && user.getUsername() != null) {
+            return Optional.of(user);
+          }
+        } catch (RuntimeException unknown) {
+          // Another column holds the name.
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the values of an account, beginning with the usual login names. */
+  private static Stream<String> namesOf(Row account) {
+    return account.values().entrySet().stream()
+        .filter(each -> !each.getValue().isEmpty())
+        .sorted(Comparator.comparing(each -> !each.getKey().matches("user_?name|login|e?mail")))
+        .map(Map.Entry::getValue);
+  }
+
+  /** A class of its own, which is loaded only in a resource server. */
+  private static final class Tokens {
+
+    static Object of(String name, List<GrantedAuthority> roles) {
+      Jwt token =
+          Jwt.withTokenValue("token")
+              .header("alg", "none")
+              .subject(name)
+              .claim("preferred_username", name)
+              .claim("email", name.contains("@") ? name : "user@example.com")
+              .build();
+      return new JwtAuthenticationToken(token, roles);
+    }
+  }
+}

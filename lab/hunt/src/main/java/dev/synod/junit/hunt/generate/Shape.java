@@ -1,0 +1,33 @@
+package dev.synod.junit.hunt.generate;
+
+import java.util.List;
+import org.springframework.core.annotation.MergedAnnotations;
+
+/** The structure of a value that a client sends. */
+sealed interface Shape {
+
+  /** A text, number, boolean, time or enum constant. {@code Object} stands for any of these. */
+  record Scalar(Class<?> type) implements Shape {}
+
+  /** An array or a collection. */
+  record Sequence(Shape element) implements Shape {}
+
+  /** An object with named properties. */
+  record Struct(Class<?> type, List<Property> properties) implements Shape {
+
+    boolean isEntity() {
+      return MergedAnnotations.from(type).isPresent("jakarta.persistence.Entity");
+    }
+  }
+
+  /** An uploaded file. */
+  record Upload() implements Shape {}
+
+  /** A field or a parameter, under the name that a client uses. */
+  record Property(String name, Shape shape, Constraints constraints) {
+
+    Property with(Shape other) {
+      return new Property(name, other, constraints);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.synod.junit.hunt.generate;
+
+import dev.synod.junit.hunt.generate.Shape.Property;
+import dev.synod.junit.outcome.Words;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Derives shapes from Java types.
+ *
+ * @param mapKeys the properties of a map, whose type declares none
+ */
+record ShapeReader(Naming naming, List<String> mapKeys) {
+
+  /** How a field is named in a request. */
+  enum Naming {
+    /** As in Java. */
+    FORM,
+    /** As in Java, unless an annotation of Jackson says otherwise. */
+    JSON,
+    SNAKE_CASE_JSON
+  }
+
+  private static final int MAX_DEPTH = 4;
+  private static final Pattern ENVELOPE =
+      Pattern.compile(
+          ".*\\.(Optional|JsonNullable|ConsumerRecord|messaging\\.Message|http\\.\\w+Entity|Mono)");
+
+  Shape read(ResolvableType type) {
+    return read(type, List.of());
+  }
+
+  private Shape read(ResolvableType type, List<Class<?>> enclosing) {
+    Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
+    if (ENVELOPE.matcher(raw.getName()).matches()) {
+      return read(type.getGeneric(Math.max(type.getGenerics().length - 1, 0)), enclosing);
+    }
+    if (raw.getName().matches(".*\\.(MultipartFile|http\\.Part)")) {
+      return new Shape.Upload();
+    }
+    if (Map.class.isAssignableFrom(raw) || raw.getName().matches(".*jackson.*Node")) {
+      return new Shape.Struct(raw, enclosing.isEmpty() ? entries(type) : List.of());
+    }
+    boolean many = (raw.isArray() && raw != byte[].class) || Collection.class.isAssignableFrom(raw);
+    if (!many && (raw.isEnum() || raw.isArray() || raw.getName().startsWith("java."))) {
+      return new Shape.Scalar(raw);
+    }
+    if (enclosing.contains(raw) || enclosing.size() >= MAX_DEPTH) {
+      return new Shape.Struct(raw, List.of());
+    }
+    List<Class<?>> path = Stream.concat(enclosing.stream(), Stream.of(raw)).toList();
+    if (many) {
+      ResolvableType element =
+          raw.isArray() ? type.getComponentType() : type.asCollection().getGeneric();
+      return new Shape.Sequence(read(element, element.toClass() == raw ? path : enclosing));
+    }
+    return new Shape.Struct(raw, properties(type, path));
+  }
+
+  private List<Property> entries(ResolvableType map) {
+    Shape value = read(map.asMap().getGeneric(1), List.of(Map.class));
+    return mapKeys.stream().map(key -> new Property(key, value, Constraints.NONE)).toList();
+  }
+
+  private List<Property> properties(ResolvableType owner, List<Class<?>> path) {
+    Map<String, Property> properties = new LinkedHashMap<>();
+    ReflectionUtils.doWithFields(
+        owner.toClass(),
+        field -> {
+          Constraints constraints = constraintsOf(field);
+          if (naming == Naming.FORM || !constraints.has("JsonIgnore")) {
+            String name = nameOf(field, constraints, owner.toClass());
+            Shape shape = read(ResolvableType.forField(field, owner), path);
+            properties.putIfAbsent(name, new Property(name, shape, constraints));
+          }
+        },
+        ShapeReader::isProperty);
+    return List.copyOf(properties.values());
+  }
+
+  /** Includes the annotations of the getter, where generated models have their constraints. */
+  static Constraints constraintsOf(Field field) {
+    String getter = "get" + StringUtils.capitalize(field.getName());
+    return Constraints.of(
+        Stream.<AnnotatedElement>concat(
+                Stream.of(field),
+                Stream.ofNullable(ReflectionUtils.findMethod(field.getDeclaringClass(), getter)))
+            .flatMap(each -> Arrays.stream(each.getAnnotations()))
+            .toArray(Annotation[]::new));
+  }
+
+  static boolean isProperty(Field field) {
+    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+        && !field.isSynthetic()
+        && !field.getName().startsWith("$");
+  }
+
+  private String nameOf(Field field, Constraints constraints, Class<?> owner) {
+    if (naming == Naming.FORM) {
+      return field.getName();
+    }
+    boolean snakeCase =
+        Constraints.of(owner.getAnnotations())
+            .text("JsonNaming", "value")
+            .map(strategy -> strategy.contains("Snake"))
+            .orElse(naming == Naming.SNAKE_CASE_JSON);
+    return constraints
+        .text("JsonProperty", "value")
+        .orElse(snakeCase ? String.join("_", Words.of(field.getName()).all()) : field.getName());
+  }
+}

@@ -1,0 +1,171 @@
+package dev.synod.junit.hunt.record;
+
+import dev.synod.junit.hunt.Hunt;
+import dev.synod.junit.hunt.call.Dispatcher;
+import dev.synod.junit.hunt.call.EndpointCall;
+import dev.synod.junit.hunt.call.HttpContent;
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.Visit;
+import dev.synod.junit.hunt.generate.RequestGenerator;
+import dev.synod.junit.hunt.generate.Response;
+import dev.synod.junit.hunt.generate.Route;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.spring.Isolation;
+import dev.synod.junit.spring.Obstacle;
+import dev.synod.junit.spring.SimulatedApplication;
+import dev.synod.junit.spring.State;
+import dev.synod.junit.spring.ThreadContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.web.servlet.MvcResult;
+import org.springframework.web.context.WebApplicationContext;
+
+/**
+ * Sends generated requests to one context, and records them like those of a test. The requests run
+ * in isolation on the tests' clone, and the context gets its rows and memory back afterward.
+ */
+final class GeneratedCalls {
+
+  private static final String SUBJECT = "generated requests";
+
+  /** In real time. An endpoint that streams events never completes its response. */
+  private static final Duration ASYNC_TIMEOUT = Duration.ofSeconds(2);
+
+  private final RecordedContext context;
+  private final Hunt hunt;
+  private final String test;
+  private final Dispatcher dispatcher;
+
+  /** The facts about the latest request, which count only if the generator keeps the request. */
+  private final List<Entry> facts = new ArrayList<>();
+
+  private GeneratedCalls(RecordedContext context, Hunt hunt, Class<?> testClass) {
+    this.context = context;
+    this.hunt = hunt;
+    this.test = testClass.getName() + "#" + Trial.GENERATED;
+    this.dispatcher = Dispatcher.ofServer(context.wiring());
+  }
+
+  /** Generates requests, unless an equal context has done so or all endpoints are reached. */
+  static void generate(RecordedContext context, Hunt hunt, Class<?> testClass) {
+    ConfigurableApplicationContext beans = context.wiring().context();
+    if (!(beans instanceof WebApplicationContext) || context.application().obstacle().isPresent()) {
+      return;
+    }
+    try {
+      List<Endpoint> endpoints = Routes.of(beans, context.main());
+      List<Route> writes =
+          endpoints.stream().filter(Endpoint::mayWrite).map(Endpoint::route).toList();
+      List<Route> queries =
+          endpoints.stream().filter(each -> !each.mayWrite()).map(Endpoint::route).toList();
+      if (hunt.beginsGeneration(
+          context.main().configuration(), writes.stream().map(Route::name).toList())) {
+        Isolation.obstacle(beans)
+            .ifPresentOrElse(
+                reason -> Hunt.omitted(SUBJECT, reason),
+                () -> new GeneratedCalls(context, hunt, testClass).generate(writes, queries));
+      }
+    } catch (Obstacle.Met met) {
+      Hunt.omitted(SUBJECT, met.obstacle().reason());
+    } catch (RuntimeException | LinkageError failure) {
+      // A fault of the generator must end neither the project's tests nor their trials.
+      System.getLogger(GeneratedCalls.class.getName())
+          .log(System.Logger.Level.WARNING, "Generating requests failed", failure);
+      Hunt.omitted(
+          SUBJECT, "they ended early with " + failure.getClass().getName() + "; see the log");
+    }
+  }
+
+  private void generate(List<Route> writes, List<Route> queries) {
+    SimulatedApplication application = context.application();
+    State ofTests = application.capture();
+    long endMillis = hunt.endOfGeneration();
+    try (Isolation isolation = Isolation.begin()) {
+      // Many tests delete their rows when they end.
+      State fullest =
+          Stream.concat(Stream.of(ofTests), hunt.recordedStates().stream())
+              .max(Comparator.comparingLong(GeneratedCalls::tablesWithRows))
+              .orElseThrow();
+      application.restore(fullest, fullest.databases());
+      var target =
+          new RequestGenerator.Target(
+              context.wiring().context(),
+              context.main()::has,
+              (content, visit) -> send(content, visit, isolation),
+              () -> System.currentTimeMillis() >= endMillis);
+      new RequestGenerator(target, writes, this::keep).run(queries).forEach(hunt::add);
+    } finally {
+      ThreadContext.EMPTY.bind(context.wiring().context());
+      application.restore(ofTests, ofTests.databases());
+    }
+  }
+
+  private static long tablesWithRows(State state) {
+    return state.databases().stream()
+        .flatMap(dump -> dump.tables().stream())
+        .filter(table -> !table.rows().isEmpty())
+        .count();
+  }
+
+  private void keep(Recorded call) {
+    hunt.add(call);
+    facts.forEach(hunt::add);
+  }
+
+  private Response send(HttpContent content, Visit visit, Isolation isolation) {
+    TestRecording recording = new TestRecording(context, test);
+    if (!Recorder.begin(recording)) {
+      throw new IllegalStateException("a test is running concurrently");
+    }
+    facts.clear();
+    AttemptJournal journal = new AttemptJournal(new ArrayList<>(), facts);
+    Dispatcher.Exchange exchange;
+    try {
+      // A listener that is still busy with the previous request may have a call open.
+      OpenCall open = Objects.requireNonNull(recording.begin(test, TestRecording.Origin.TEST));
+      exchange = dispatcher.exchange(context.wiring().context(), content, visit, ASYNC_TIMEOUT);
+      MvcResult result = exchange.result();
+      OpenCall.Summary summary =
+          HttpRecording.summary(
+              Routes.takenBy(exchange.request(), context.wiring().context()),
+              content,
+              visit,
+              dispatcher,
+              exchange.reply(),
+              result == null ? List.of() : HttpRecording.headers(result.getResponse()));
+      open.end(() -> () -> summary);
+    } finally {
+      recording.end(journal);
+    }
+    Recorded recorded =
+        journal.calls().stream()
+            .filter(each -> each.call() instanceof EndpointCall)
+            .findFirst()
+            .orElse(null);
+    return new Response(exchange, recorded, isolation.takeBlocked());
+  }
+
+  private record AttemptJournal(List<Recorded> calls, List<Entry> facts) implements Journal {
+
+    @Override
+    public void add(Recorded call) {
+      calls.add(call);
+    }
+
+    @Override
+    public void add(Entry fact) {
+      facts.add(fact);
+    }
+
+    @Override
+    public void add(Entry.Omitted omission) {
+      Hunt.omitted(omission.subject(), omission.reason());
+    }
+  }
+}

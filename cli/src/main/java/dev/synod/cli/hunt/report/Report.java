@@ -73,7 +73,6 @@ record Report(
     }
     notes.addAll(result.notes());
     notes.addAll(accepted.notes());
-    notes.addAll(Circumstances.ofUnsimulatedCode(result));
     return notes;
   }
 

@@ -177,17 +177,6 @@ class ReachTest {
   }
 
   @Test
-  void codeThatLeavesTheSimulationIsNamedIfThereAreTrials() throws Exception {
-    add(new Entry.Unsimulated(Entry.Access.FILES, List.of("Uploads")));
-    assertThat(report("--details")).doesNotContain("Uploads");
-
-    addTrial(WITHDRAW, WITHDRAW);
-    assertThat(report("--details"))
-        .contains("writes or deletes files (Uploads)")
-        .doesNotContain("gRPC");
-  }
-
-  @Test
   void anEngineIsNamedOnceAndADriverOnlyAsTheProjectsIfItsBuildHasIt() throws Exception {
     add(new Entry.Schema("H2", false, false, List.of("MySQL", "Oracle")));
     add(new Entry.Schema("H2", true, false, List.of("MySQL", "Oracle")));

@@ -111,10 +111,12 @@ class RedisHuntTest {
     configured.operate(redis -> redis.set("lost:1", "precious"));
     List<ProcessHandle> earlier = ProcessHandle.current().descendants().toList();
     System.setProperty(SimulatedApplication.PROPERTY, results.toString());
+    System.setProperty("synod.hunt.generate", "false");
     try {
       Launch.allPass(Cases.class);
     } finally {
       System.clearProperty(SimulatedApplication.PROPERTY);
+      System.clearProperty("synod.hunt.generate");
     }
     started = started.stream().filter(each -> !earlier.contains(each)).toList();
     entries = new EntryReader(results).next();

@@ -75,7 +75,7 @@ public final class RedisHook implements InstanceHook {
             .flatMap(this::findServer)
             .ifPresent(login -> Clients.redirectRedisson(config, login)));
     context.addApplicationListener(event -> {
-      if (event instanceof ContextRefreshedEvent own && own.getSource().equals(context)) {
+      if (event instanceof ContextRefreshedEvent && event.getSource().equals(context)) {
         ClientHooks.configureRedissonWith(null);
       }
     });

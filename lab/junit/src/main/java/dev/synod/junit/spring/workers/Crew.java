@@ -26,7 +26,7 @@ public final class Crew {
   private final List<String> triggers;
   private final Set<String> connected;
 
-  /** That of each worker when it started in the current run. */
+  /** Each worker's progress at the start of this run, to detect tasks that were never due. */
   private final Map<Worker, List<Object>> progress = new HashMap<>();
 
   /**

@@ -51,22 +51,26 @@ public final class Workers {
   private final List<Snapshot> atRestart = new CopyOnWriteArrayList<>();
 
   private @Nullable Snapshot librariesAtStart;
-  private volatile @Nullable Thread watched;
-  private volatile boolean inSetUp;
+  private volatile ContextState state = ContextState.IDLE;
+
+  /** The thread that last began a startup, a set-up or the closing. It is set before the state. */
+  private volatile Thread watched = Thread.currentThread();
+
+  /** Whether real threads may run the workers. This can be the case in every state. */
   private volatile boolean released;
-  private volatile boolean closing;
 
   /** Whether real threads have run the held workers, because the startup or the set-up waited. */
   private volatile boolean awaited;
 
-  private final Guard guard = new Guard(() -> released ? null : watched, this::releaseIfWatching);
+  private final Guard guard =
+      new Guard(() -> mayAwaitHeldWorker() ? watched : null, this::releaseIfWatching);
   private int started;
 
   /** The position of the first worker since the context last began to start. */
   private int firstOfStart;
 
   /**
-   * No worker yet.
+   * Creates an empty set of workers.
    *
    * @param singletons returns the beans by name, without their proxies
    */
@@ -82,18 +86,22 @@ public final class Workers {
 
   /** Watches the calling thread, which starts the context, or starts it again after a pause. */
   public void watch() {
+    watchIn(state.leavesWorkReal() ? state : ContextState.STARTING);
+  }
+
+  private void watchIn(ContextState next) {
     watched = Thread.currentThread();
+    state = next;
     firstOfStart = started;
     RealWork.JVM.watch(this);
   }
 
   /** The context has started, or the set-up of a test has ended. */
   public void unwatch() {
-    if (strays != null && watched != null && !inSetUp) {
+    if (strays != null && state == ContextState.STARTING) {
       strays.ascribeTo(null);
     }
-    watched = null;
-    inSetUp = false;
+    state = state.hasBegunToClose() ? ContextState.CLOSED : ContextState.IDLE;
     RealWork.JVM.unwatch(this);
     if (librariesAtStart == null) {
       librariesAtStart = snapshotOfLibraries();
@@ -105,9 +113,8 @@ public final class Workers {
    */
   public void beginClose() {
     close();
-    closing = true;
-    inSetUp = true;
     watched = Thread.currentThread();
+    state = ContextState.CLOSING;
     if (!simulated().isEmpty()) {
       guard.start();
     }
@@ -144,7 +151,11 @@ public final class Workers {
   }
 
   private boolean isStarting() {
-    return Thread.currentThread().equals(watched) && !inSetUp;
+    return state == ContextState.STARTING && Thread.currentThread().equals(watched);
+  }
+
+  private boolean mayAwaitHeldWorker() {
+    return state.watchesThread() && !released;
   }
 
   /** The calling thread, which is a real one, asks for a connection. */
@@ -177,7 +188,7 @@ public final class Workers {
     Origin origin =
         parent != null
             ? parent.origin
-            : inSetUp
+            : state.leavesWorkReal()
                 ? new Origin(Phase.SET_UP, List.of(), Set.of())
                 : origins.current(target.object());
     Worker worker = new Worker(work, target, origin, parent, own);
@@ -240,7 +251,7 @@ public final class Workers {
   /** The startup or a set-up would otherwise wait for a held worker forever. */
   private void releaseIfWatching() {
     locked(() -> {
-      boolean waits = watched != null && !released;
+      boolean waits = mayAwaitHeldWorker();
       awaited = awaited || waits;
       return waits && setReleased(true);
     });
@@ -252,13 +263,14 @@ public final class Workers {
     RealWork.JVM.leftovers.begin(this);
   }
 
-  /** Returns the previous value. */
+  /** Releases or holds the workers, and returns whether they were released before. */
   private boolean setReleased(boolean now) {
     boolean before = released;
     released = now;
     if (now && !before) {
       simulated().stream()
-          .filter(each -> !closing || (each.target.own() && !each.work.isScheduled()))
+          .filter(
+              each -> !state.hasBegunToClose() || (each.target.own() && !each.work.isScheduled()))
           .forEach(worker -> RealWork.JVM.start(this, worker));
     }
     return before;
@@ -304,8 +316,7 @@ public final class Workers {
   /** Watches the calling thread, which runs a set-up or a clean-up of simulated tests. */
   public void beginSetUp() {
     others.removeIf(each -> each.origin.phase() == Phase.SET_UP && !each.isPending());
-    inSetUp = true;
-    watch();
+    watchIn(state.hasBegunToClose() ? ContextState.CLOSING : ContextState.SET_UP);
     if (!simulated().isEmpty()) {
       guard.start();
     }

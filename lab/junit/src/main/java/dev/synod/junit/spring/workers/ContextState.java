@@ -1,0 +1,39 @@
+package dev.synod.junit.spring.workers;
+
+/**
+ * What an application context is doing, as {@link Workers} sees it. Its methods make these
+ * transitions:
+ *
+ * <pre>
+ * IDLE -- watch ------&gt; STARTING -- unwatch --&gt; IDLE
+ * IDLE -- beginSetUp -&gt; SET_UP ---- unwatch --&gt; IDLE
+ * any --- beginClose -&gt; CLOSING --- close ----&gt; CLOSED
+ * </pre>
+ *
+ * <p>A set-up may also follow the startup directly. A restart during a set-up belongs to the
+ * set-up.
+ */
+enum ContextState {
+  /** No thread is watched, as during a test. */
+  IDLE,
+  /** The watched thread starts the context. The threads and tasks that it starts become workers. */
+  STARTING,
+  /** The watched thread runs a set-up or a clean-up. The work that it starts stays real. */
+  SET_UP,
+  /** The watched thread closes the context, whose beans may wait for their loops to end. */
+  CLOSING,
+  /** The context has closed. */
+  CLOSED;
+
+  boolean watchesThread() {
+    return this != IDLE && this != CLOSED;
+  }
+
+  boolean leavesWorkReal() {
+    return this == SET_UP || this == CLOSING;
+  }
+
+  boolean hasBegunToClose() {
+    return this == CLOSING || this == CLOSED;
+  }
+}

@@ -90,6 +90,7 @@ public final class Transformer implements ClassFileTransformer {
       rewrite(loader, new ClassReader(bytes), Origin.PROJECT, true);
     }
     new Declarations().access(loader, "dev/synod/agent/Agent", "started");
+    origins.of(loader, "dev/synod/agent/Agent", null);
   }
 
   private List<Class<?>> unseen(Instrumentation jvm, Set<Class<?>> seen) {

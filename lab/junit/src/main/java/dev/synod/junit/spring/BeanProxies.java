@@ -37,9 +37,7 @@ final class BeanProxies {
     Object proxy = factory.getProxy();
     if (type.isInstance(proxy) && !AopUtils.isAopProxy(bean)) {
       // A final method runs on the proxy itself, and needs the bean's fields there.
-      for (ObjectField each : ObjectField.of(bean)) {
-        new ObjectField(proxy, each.field()).set(each.get());
-      }
+      ObjectField.of(bean).forEach(field -> field.in(proxy).set(field.get()));
     }
     return proxy;
   }

@@ -2,7 +2,7 @@ package dev.synod.junit.outcome;
 
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.reflect.ObjectField;
-import java.lang.reflect.Array;
+import dev.synod.junit.reflect.ObjectWalk;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
@@ -167,7 +167,8 @@ final class ObjectGraph {
       case Map<?, ?> map -> entries(map);
       case Map.Entry<?, ?> entry ->
           entries(Collections.singletonMap(entry.getKey(), entry.getValue()));
-      default -> object.getClass().isArray() ? array(object) : fields(object);
+      default ->
+          object.getClass().isArray() ? items(ObjectWalk.elementsOf(object)) : fields(object);
     };
   }
 
@@ -181,14 +182,6 @@ final class ObjectGraph {
   private Value items(Collection<?> collection) {
     List<Value> items = new ArrayList<>();
     collection.forEach(item -> items.add(value(item)));
-    return new Value.Items(items);
-  }
-
-  private Value array(Object array) {
-    List<Value> items = new ArrayList<>();
-    for (int i = 0; i < Array.getLength(array); i++) {
-      items.add(value(Array.get(array, i)));
-    }
     return new Value.Items(items);
   }
 

@@ -104,6 +104,11 @@ public record ObjectField(@Nullable Object owner, Field field) {
     return fields;
   }
 
+  /** Returns the same field of another object, such as a copy. */
+  public ObjectField in(Object other) {
+    return new ObjectField(other, field);
+  }
+
   /** Returns the name of the field, without that of its class. */
   public String name() {
     return field.getName();

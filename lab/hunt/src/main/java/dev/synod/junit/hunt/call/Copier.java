@@ -1,13 +1,14 @@
 package dev.synod.junit.hunt.call;
 
+import dev.synod.agent.libraries.LibraryRole;
 import dev.synod.junit.hunt.call.Call.Substitution;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.ObjectWalk;
 import dev.synod.junit.spring.Mocks;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -41,10 +42,7 @@ final class Copier {
           "_?(key|value|payload|body|id|principal|credentials|username|password|tokenValue|claims"
               + "|attributes|children|bag|set|list|map|targetMap)");
 
-  private static final Pattern SHARED =
-      Pattern.compile(
-          "(org\\.slf4j|ch\\.qos|org\\.apache\\.(commons\\.)?logging"
-              + "|org\\.hibernate(?!\\.collection\\.|\\.proxy\\.))\\..*|.*ServletContext(Facade)?");
+  private static final Pattern SERVLET_CONTEXT = Pattern.compile(".*ServletContext(Facade)?");
 
   private final Wiring wiring;
   private final ApplicationContext target;
@@ -112,13 +110,16 @@ final class Copier {
       }
       return value;
     }
-    if (JdkValues.isJdk(type)) {
+    if (ObjectWalk.isJdk(type)) {
       return Proxy.isProxyClass(type) ? value : ofJdk(name, value, change);
     }
     if (Members.is(type, "org.hibernate.engine.spi.SharedSessionContractImplementor")) {
       return null;
     }
-    if (Proxy.isProxyClass(type) || SHARED.matcher(type.getName()).matches() || isMock(value)) {
+    if (Proxy.isProxyClass(type)
+        || LibraryRole.NOT_COPIED.includes(type)
+        || SERVLET_CONTEXT.matcher(type.getName()).matches()
+        || isMock(value)) {
       return value;
     }
     if (type.getName().equals("org.springframework.mock.web.MockHttpServletResponse")) {
@@ -186,9 +187,8 @@ final class Copier {
     RecordComponent[] components = type.getRecordComponents();
     @Nullable Object[] arguments = new Object[components.length];
     for (int at = 0; at < components.length; at++) {
-      Field field = type.getDeclaredField(components[at].getName());
-      field.setAccessible(true);
-      arguments[at] = copy(nameOf(field, name), field.get(value), changeOf(field, change));
+      ObjectField field = ObjectField.named(value, components[at].getName());
+      arguments[at] = copy(nameOf(field, name), field.get(), changeOf(field, change));
     }
     Constructor<?> constructor =
         type.getDeclaredConstructor(
@@ -197,34 +197,34 @@ final class Copier {
     return constructor.newInstance(arguments);
   }
 
-  private Object object(String name, Object value, Substitution change)
-      throws IllegalAccessException {
+  private Object object(String name, Object value, Substitution change) {
     Object copy = allocate(value.getClass());
     copies.put(value, copy);
     // An entity that is reached again through a set needs the fields of its hash code by then.
-    List<Field> fields = new ArrayList<>(ObjectField.declarations(value));
-    fields.sort(Comparator.comparing(field -> !BeanUtils.isSimpleValueType(field.getType())));
-    for (Field field : fields) {
-      Object content = field.get(value);
+    List<ObjectField> fields = new ArrayList<>(ObjectField.of(value));
+    fields.sort(
+        Comparator.comparing(field -> !BeanUtils.isSimpleValueType(field.field().getType())));
+    for (ObjectField field : fields) {
+      Object content = field.get();
       if (content != null && content.getClass().isHidden() && !wiring.owns(content.getClass())) {
-        field.set(copy, content);
+        field.in(copy).set(content);
       } else {
-        field.set(copy, copy(nameOf(field, name), content, changeOf(field, change)));
+        field.in(copy).set(copy(nameOf(field, name), content, changeOf(field, change)));
       }
     }
     return copy;
   }
 
   /** The content of a wrapper such as Password is known by the name of the wrapper. */
-  private static String nameOf(Field field, String owner) {
-    return field.getName().matches("_?value") ? owner : field.getName();
+  private static String nameOf(ObjectField field, String owner) {
+    return field.name().matches("_?value") ? owner : field.name();
   }
 
-  private Substitution changeOf(Field field, Substitution enclosing) {
-    if (wiring.owns(field.getDeclaringClass())) {
+  private Substitution changeOf(ObjectField field, Substitution enclosing) {
+    if (wiring.owns(field.field().getDeclaringClass())) {
       return substitution;
     }
-    return DATA.matcher(field.getName()).matches() ? enclosing : Substitution.NONE;
+    return DATA.matcher(field.name()).matches() ? enclosing : Substitution.NONE;
   }
 
   /** Creates an object without running a constructor. */

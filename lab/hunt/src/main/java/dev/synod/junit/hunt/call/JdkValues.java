@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.junit.hunt.call.Call.Substitution;
+import dev.synod.junit.reflect.ObjectWalk;
 import java.io.Closeable;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
@@ -62,16 +63,11 @@ final class JdkValues {
 
   private JdkValues() {}
 
-  static boolean isJdk(Class<?> type) {
-    ClassLoader loader = type.getClassLoader();
-    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
-  }
-
   static boolean isImmutable(Object value) {
     Class<?> type = value.getClass();
     return ClassUtils.isPrimitiveWrapper(type)
         || type.getName().startsWith("java.time.")
-        || (value instanceof Comparator && isJdk(type))
+        || (value instanceof Comparator && ObjectWalk.isJdk(type))
         || IMMUTABLE.stream().anyMatch(each -> each.isInstance(value));
   }
 
@@ -82,7 +78,7 @@ final class JdkValues {
   /** The fields of the abstract collections only cache views and count changes. */
   static boolean hasInheritedState(Class<?> type) {
     for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-      if (isJdk(each)
+      if (ObjectWalk.isJdk(each)
           && !each.getName().startsWith("java.util.Abstract")
           && (Closeable.class.isAssignableFrom(each)
               || Arrays.stream(each.getDeclaredFields())

@@ -1,11 +1,11 @@
 package dev.synod.junit.hunt.call;
 
 import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.ObjectWalk;
 import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.Mocks;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletContext;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.Objects;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.ApplicationObjectSupport;
 import org.springframework.test.web.servlet.MockMvcBuilder;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.web.context.WebApplicationContext;
 
 /**
@@ -49,7 +48,7 @@ final class Rewiring {
       }
       return copy;
     }
-    if (object instanceof List<?> elements && JdkValues.isJdk(object.getClass())) {
+    if (object instanceof List<?> elements && ObjectWalk.isJdk(object.getClass())) {
       return new ArrayList<>(
           elements.stream().map(each -> each == null ? null : move(each)).toList());
     }
@@ -73,10 +72,10 @@ final class Rewiring {
   private Object copy(Object object) {
     Object copy = Copier.allocate(object.getClass());
     moved.put(object, copy);
-    for (Field field : ObjectField.declarations(object)) {
-      Object value = ReflectionUtils.getField(field, object);
+    for (ObjectField field : ObjectField.of(object)) {
+      Object value = field.get();
       Object other = value == null ? null : move(value);
-      ReflectionUtils.setField(field, copy, field.getType().isInstance(other) ? other : value);
+      field.in(copy).set(field.field().getType().isInstance(other) ? other : value);
     }
     return copy;
   }

@@ -1,14 +1,18 @@
 package dev.synod.junit.spring.memory;
 
-import java.lang.reflect.Field;
+import dev.synod.junit.reflect.ObjectField;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A field that holds a lock. It is static if there is no owner. */
-record LockField(Field field, @Nullable Object owner) {
+/** A field that holds a lock. */
+record LockField(ObjectField holder) {
+
+  String name() {
+    return holder.field().getDeclaringClass().getName() + "." + holder.name();
+  }
 
   static boolean isLock(@Nullable Object value) {
     return replacement(value) != null;
@@ -16,10 +20,15 @@ record LockField(Field field, @Nullable Object owner) {
 
   /** Only its holder can release a lock, so a lock that is still held is replaced. */
   void release() {
-    Object current = Snapshot.read(field, owner);
+    Object current = holder.get();
     Supplier<Object> fresh = replacement(current);
     if (fresh != null && isHeld(current)) {
-      Snapshot.write(field, owner, fresh.get());
+      try {
+        holder.field().set(holder.owner(), fresh.get());
+      } catch (IllegalAccessException | IllegalArgumentException constant) {
+        throw new IllegalStateException(
+            name() + " holds a lock that was never released, and cannot be replaced", constant);
+      }
     }
   }
 

@@ -1,15 +1,14 @@
 package dev.synod.junit.spring.memory;
 
+import dev.synod.agent.libraries.LibraryRole;
 import dev.synod.core.api.Internal;
+import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.ObjectWalk;
 import dev.synod.junit.run.Polling;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -27,42 +26,10 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Snapshot {
 
-  /** Libraries whose objects are plain data that decides how the application behaves. */
-  private static final List<String> LIBRARIES =
-      List.of(
-          "dev.synod.patterns.",
-          "dev.synod.spring.",
-          "dev.synod.stores.",
-          "io.github.resilience4j.",
-          "net.javacrumbs.shedlock.support.",
-          "net.javacrumbs.shedlock.provider.",
-          "org.apache.shiro.cache.",
-          "org.hibernate.id.",
-          "org.mockito.internal.stubbing.InvocationContainerImpl",
-          "org.mockito.internal.stubbing.StubbedInvocationMatcher",
-          "org.mockito.internal.verification.DefaultRegisteredInvocations",
-          "com.google.common.collect.AbstractMapBasedMultimap",
-          "com.google.common.util.concurrent.AtomicLongMap");
-
-  /** Collections of other libraries may load their elements from a database or a server. */
-  private static final List<String> LOCAL_CONTAINERS =
-      List.of(
-          "java.",
-          "com.google.common.",
-          "com.github.benmanes.",
-          "net.sf.ehcache.",
-          "org.apache.shiro.",
-          "org.springframework.cache.caffeine.",
-          "org.springframework.cache.concurrent.",
-          "org.springframework.util.");
-
   private static final int MOST_OBJECTS = 1_000_000;
 
   /** Records nothing. */
   public static final Snapshot EMPTY = new Snapshot(type -> false, type -> false, object -> true);
-
-  /** An object and the field through which the walk came to it. */
-  private record Reached(Object object, String field) {}
 
   private record Cell(String field, Contents contents, List<@Nullable Object> saved) {
 
@@ -83,12 +50,11 @@ public final class Snapshot {
   private final Predicate<Class<?>> own;
   private final Predicate<Class<?>> libraries;
   private final Predicate<Object> boundary;
-  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Deque<Reached> pending = new ArrayDeque<>();
+  private final ObjectWalk objects = new ObjectWalk();
   private final List<Cell> cells = new ArrayList<>();
   private final List<LockField> locks = new ArrayList<>();
   private final Set<String> ownFields = new HashSet<>();
-  private final List<Class<?>> classes = new ArrayList<>();
+  private final Set<Class<?>> classes = new LinkedHashSet<>();
   private BiConsumer<String, Object> visitor = (field, value) -> {};
 
   private Snapshot(
@@ -129,7 +95,7 @@ public final class Snapshot {
     Snapshot snapshot = new Snapshot(own, type -> false, boundary);
     snapshot.visitor =
         (field, value) -> {
-          if (LIBRARIES.stream().noneMatch(field::startsWith)) {
+          if (!LibraryRole.RESTORED.includes(field)) {
             visitor.accept(field, value);
           }
         };
@@ -161,9 +127,7 @@ public final class Snapshot {
 
   /** Returns the names of the fields that hold locks. */
   public List<String> lockFields() {
-    return locks.stream()
-        .map(lock -> lock.field().getDeclaringClass().getName() + "." + lock.field().getName())
-        .toList();
+    return locks.stream().map(LockField::name).toList();
   }
 
   /** Returns the part of this snapshot that belongs to these fields. */
@@ -238,41 +202,37 @@ public final class Snapshot {
     if (object != null) {
       visitor.accept(field, object);
     }
-    if (object != null && !isValue(object) && !boundary.test(object) && seen.add(object)) {
-      pending.add(new Reached(object, field));
+    if (object != null && !isValue(object) && !boundary.test(object)) {
+      objects.add(object, field);
     }
   }
 
   private void walk(List<?> roots) {
-    for (Object root : roots) {
-      if (seen.add(root)) {
-        pending.add(new Reached(root, root.getClass().getName()));
-      }
-    }
+    roots.forEach(root -> objects.add(root, root.getClass().getName()));
     walk();
   }
 
   private void walk() {
-    for (Reached next = pending.poll(); next != null; next = pending.poll()) {
-      if (seen.size() > MOST_OBJECTS) {
+    objects.run(next -> {
+      if (objects.size() > MOST_OBJECTS) {
         throw new IllegalStateException(
             "the beans hold more than a million objects, too many to restore for each seed; the"
                 + " last were found in "
-                + next.field());
+                + next.label());
       }
-      record(next.object(), next.field());
-    }
+      record(next.object(), next.label());
+    });
   }
 
   private void record(Object object, String field) {
     Class<?> type = object.getClass();
     for (; type != null && isEntered(type); type = type.getSuperclass()) {
       recordFields(type, object);
-      if (own.test(type) && seen.add(type) && !type.getName().contains("$$")) {
+      if (own.test(type) && !type.getName().contains("$$")) {
         classes.add(type);
       }
     }
-    if (type != null && (type.isArray() || startsWithAny(type, LOCAL_CONTAINERS))) {
+    if (type != null && (type.isArray() || LibraryRole.LOCAL_CONTAINERS.includes(type))) {
       Contents contents = Contents.of(object);
       if (contents != null) {
         add(field, contents);
@@ -289,33 +249,31 @@ public final class Snapshot {
 
   private boolean isEntered(Class<?> type) {
     return !type.isArray()
-        && (own.test(type) || startsWithAny(type, LIBRARIES) || isOfLibrary(type));
+        && (own.test(type) || LibraryRole.RESTORED.includes(type) || isOfLibrary(type));
   }
 
   /** Records the static fields if there is no owner, and the owner's fields otherwise. */
   private void recordFields(Class<?> type, @Nullable Object owner) {
-    for (Field field : type.getDeclaredFields()) {
-      boolean generated = field.getName().startsWith("$") || field.getName().startsWith("CGLIB$");
-      if (Modifier.isStatic(field.getModifiers()) != (owner == null)
-          || generated
-          || !field.trySetAccessible()) {
+    for (ObjectField field : ObjectField.declaredBy(type, owner)) {
+      boolean generated = field.name().startsWith("$") || field.name().startsWith("CGLIB$");
+      if (generated) {
         continue;
       }
-      String name = type.getName() + "." + field.getName();
+      String name = type.getName() + "." + field.name();
       if (own.test(type)) {
         ownFields.add(name);
       }
-      Object value = read(field, owner);
+      Object value = field.get();
       if (LockField.isLock(value)) {
-        locks.add(new LockField(field, owner));
-      } else if (Modifier.isFinal(field.getModifiers())) {
+        locks.add(new LockField(field));
+      } else if (field.isFinal()) {
         reach(value, name);
       } else {
         add(
             name,
             new Contents(
-                () -> Collections.singletonList(read(field, owner)),
-                saved -> write(field, owner, saved.getFirst())));
+                () -> Collections.singletonList(field.get()),
+                saved -> field.set(saved.getFirst())));
       }
     }
   }
@@ -324,29 +282,6 @@ public final class Snapshot {
     List<@Nullable Object> saved = contents.read().get();
     cells.add(new Cell(field, contents, saved));
     saved.forEach(value -> reach(value, field));
-  }
-
-  static @Nullable Object read(Field field, @Nullable Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException closed) {
-      throw new IllegalStateException("cannot read " + field, closed);
-    }
-  }
-
-  static void write(Field field, @Nullable Object owner, @Nullable Object value) {
-    try {
-      field.set(owner, value);
-    } catch (IllegalAccessException | IllegalArgumentException constant) {
-      throw new IllegalStateException(
-          "%s.%s holds a lock that was never released, and cannot be replaced"
-              .formatted(field.getDeclaringClass().getName(), field.getName()),
-          constant);
-    }
-  }
-
-  private static boolean startsWithAny(Class<?> type, List<String> prefixes) {
-    return prefixes.stream().anyMatch(type.getName()::startsWith);
   }
 
   /** Reflection boxes a primitive anew each time, so such values are compared with equals. */

@@ -1,30 +1,23 @@
 package dev.synod.junit.spring.remote;
 
+import dev.synod.agent.libraries.LibraryRole;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.ObjectWalk;
 import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
-import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the clients of an application, and lets their transports be replaced.
@@ -55,54 +48,6 @@ public final class ClientSearch implements BeanPostProcessor {
       replace(client, field.member(), replacement);
     }
   }
-
-  /** Frameworks whose large object graphs hold no clients of the application. */
-  private static final List<String> SKIPPED =
-      List.of(
-          "org.springframework.",
-          "org.hibernate.",
-          "org.apache.",
-          "org.mybatis.",
-          "org.mockito.",
-          "org.slf4j.",
-          "org.aspectj.",
-          "org.h2.",
-          "org.postgresql.",
-          "org.junit.",
-          "net.bytebuddy.",
-          "com.fasterxml.",
-          "tools.jackson.",
-          "com.zaxxer.",
-          "com.github.benmanes.",
-          "ch.qos.",
-          "io.micrometer.",
-          "io.netty.",
-          "reactor.",
-          "jakarta.");
-
-  /** The parts of those frameworks that do. */
-  private static final List<String> SEARCHED =
-      List.of(
-          "org.springframework.web.client.",
-          "org.springframework.web.service.",
-          "org.springframework.web.reactive.function.client.",
-          "org.springframework.aop.",
-          "org.springframework.cloud.openfeign.",
-          "org.springframework.security.oauth2.",
-          "org.springframework.kafka.core.",
-          "org.springframework.kafka.config.",
-          "org.springframework.kafka.listener.",
-          "org.springframework.amqp.rabbit.core.",
-          "org.springframework.amqp.rabbit.retry.",
-          "org.springframework.jms.core.");
-
-  /** The clients of tests. Ordinary tests use the same beans, to call any server. */
-  private static final List<String> OF_TESTS =
-      List.of(
-          "org.springframework.boot.test.web.client.",
-          "org.springframework.boot.resttestclient.",
-          "org.springframework.test.web.reactive.server.",
-          "org.springframework.test.web.servlet.client.");
 
   /** The swaps for the clients of one test method. */
   private record OfTest(List<Swap> swaps) implements AutoCloseable {
@@ -139,7 +84,8 @@ public final class ClientSearch implements BeanPostProcessor {
 
   private final List<Library> libraries;
   private final boolean shared;
-  private final Set<Object> beans = Collections.synchronizedSet(identitySet());
+  private final Set<Object> beans =
+      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
   private final Set<Class<?>> classes = ConcurrentHashMap.newKeySet();
   private final List<Swap> runSwaps = new ArrayList<>();
   private volatile boolean complete;
@@ -208,7 +154,7 @@ public final class ClientSearch implements BeanPostProcessor {
   }
 
   private static boolean isOfTests(Object bean) {
-    return OF_TESTS.stream().anyMatch(bean.getClass().getName()::startsWith);
+    return LibraryRole.TEST_CLIENTS.includes(bean.getClass());
   }
 
   private static void swap(RunThreads threads, List<Swap> swaps) {
@@ -244,96 +190,57 @@ public final class ClientSearch implements BeanPostProcessor {
   }
 
   private void search(List<Object> roots, Replacer replacer) {
-    Set<Object> seen = identitySet();
-    seen.addAll(roots);
-    Deque<Object> open = new ArrayDeque<>(roots);
-    while (!open.isEmpty()) {
-      Object found = open.pop();
-      libraries.forEach(library -> library.adapt(found, replacer));
-      for (Object part : parts(found)) {
-        if (part != null && !beans.contains(part) && seen.add(part)) {
-          open.add(part);
-        }
-      }
-    }
+    ObjectWalk walk = new ObjectWalk();
+    roots.forEach(walk::add);
+    walk.run(visit -> {
+      libraries.forEach(library -> library.adapt(visit.object(), replacer));
+      parts(visit.object()).stream().filter(part -> !beans.contains(part)).forEach(walk::add);
+    });
   }
 
-  private List<@Nullable Object> parts(Object found) {
-    List<@Nullable Object> parts = new ArrayList<>();
-    if (Proxy.isProxyClass(found.getClass())) {
-      parts.add(Proxy.getInvocationHandler(found));
-    } else if (found instanceof Object[] array) {
-      Collections.addAll(parts, array);
-    } else if (isJdk(found.getClass())) {
-      addContents(found, parts);
-    } else {
-      for (Class<?> type = found.getClass(); isSearched(type); type = type.getSuperclass()) {
-        classes.add(type);
-        addValues(type, found, parts);
+  /** Returns the objects in which the search continues. */
+  private List<?> parts(Object found) {
+    Class<?> type = found.getClass();
+    if (Proxy.isProxyClass(type)) {
+      return List.of(Proxy.getInvocationHandler(found));
+    }
+    if (found instanceof Object[] || (ObjectWalk.isJdk(type) && !type.isArray())) {
+      try {
+        return ObjectWalk.elementsOf(found);
+      } catch (ConcurrentModificationException busy) {
+        // A client that is missed here is reported when it tries to connect.
+        return List.of();
       }
+    }
+    List<Object> parts = new ArrayList<>();
+    for (; isSearched(type); type = type.getSuperclass()) {
+      classes.add(type);
+      parts.addAll(values(type, found));
     }
     return parts;
   }
 
-  private static void addContents(Object found, List<@Nullable Object> parts) {
-    try {
-      switch (found) {
-        case Collection<?> elements -> parts.addAll(elements);
-        case Map<?, ?> entries -> parts.addAll(entries.values());
-        case Optional<?> optional -> parts.add(optional.orElse(null));
-        case AtomicReference<?> reference -> parts.add(reference.get());
-        default -> {}
-      }
-    } catch (ConcurrentModificationException busy) {
-      // A client that is missed here is reported when it tries to connect.
-    }
-  }
-
   private List<Object> staticValues() {
-    List<@Nullable Object> values = new ArrayList<>();
-    List.copyOf(classes).forEach(type -> addValues(type, null, values));
-    List<Object> roots = new ArrayList<>();
-    for (Object value : values) {
-      if (value != null && !beans.contains(value)) {
-        roots.add(value);
-      }
-    }
-    return roots;
+    return List.copyOf(classes).stream()
+        .flatMap(type -> values(type, null).stream())
+        .filter(value -> !beans.contains(value))
+        .toList();
   }
 
-  /** Adds the values of the instance fields, or of the static fields if there is no owner. */
-  private static void addValues(
-      Class<?> type, @Nullable Object owner, List<@Nullable Object> values) {
+  /** Returns the values of the instance fields, or of the static fields if there is no owner. */
+  private static List<Object> values(Class<?> type, @Nullable Object owner) {
     try {
-      for (Field field : type.getDeclaredFields()) {
-        if (Modifier.isStatic(field.getModifiers()) == (owner == null)
-            && !field.getType().isPrimitive()
-            && field.trySetAccessible()) {
-          values.add(ReflectionUtils.getField(field, owner));
-        }
-      }
+      return ObjectField.references(ObjectField.declaredBy(type, owner));
     } catch (NoClassDefFoundError optionalDependency) {
       // A class whose fields have types that are not on the class path cannot be inspected.
+      return List.of();
     }
   }
 
   private static boolean isSearched(@Nullable Class<?> type) {
-    if (type == null || isJdk(type)) {
-      return false;
-    }
-    String name = type.getName();
-    return SEARCHED.stream().anyMatch(name::startsWith)
-        || OF_TESTS.stream().anyMatch(name::startsWith)
-        || (SKIPPED.stream().noneMatch(name::startsWith)
-            && !type.getProtectionDomain().equals(ClientSearch.class.getProtectionDomain()));
-  }
-
-  private static boolean isJdk(Class<?> type) {
-    ClassLoader loader = type.getClassLoader();
-    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
-  }
-
-  private static Set<Object> identitySet() {
-    return Collections.newSetFromMap(new IdentityHashMap<>());
+    return type != null
+        && !ObjectWalk.isJdk(type)
+        && !LibraryRole.NO_CLIENTS.includes(type)
+        && !type.getProtectionDomain().equals(ClientSearch.class.getProtectionDomain());
   }
 }

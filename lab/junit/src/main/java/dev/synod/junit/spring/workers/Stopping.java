@@ -1,5 +1,6 @@
 package dev.synod.junit.spring.workers;
 
+import dev.synod.agent.libraries.LibraryRole;
 import dev.synod.junit.spring.workers.Worker.Role;
 import java.time.Duration;
 import java.util.Arrays;
@@ -98,7 +99,7 @@ final class Stopping {
     String caller = caller(thread.getStackTrace());
     return (state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING)
         && caller != null
-        && !TaskTarget.isConnecting(caller);
+        && !LibraryRole.CONNECTIONS.includes(caller);
   }
 
   /** Whether a thread waits, other than for a connection or for the frameworks' own threads. */
@@ -115,7 +116,7 @@ final class Stopping {
     return caller != null
         && stack[0].isNativeMethod()
         && INPUT.matcher(stack[0].getClassName()).matches()
-        && (!TaskTarget.isConnecting(caller)
+        && (!LibraryRole.CONNECTIONS.includes(caller)
             || Arrays.stream(stack).anyMatch(at -> at.getMethodName().equals("getNotifications")));
   }
 

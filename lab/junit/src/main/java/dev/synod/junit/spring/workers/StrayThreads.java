@@ -1,5 +1,6 @@
 package dev.synod.junit.spring.workers;
 
+import dev.synod.agent.libraries.LibraryRole;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -51,7 +52,8 @@ final class StrayThreads {
         && Arrays.stream(thread.getStackTrace())
             .map(StackTraceElement::getClassName)
             .anyMatch(name ->
-                !TaskTarget.isHousekeeping(name) || (timed && SCHEDULER.matcher(name).matches()));
+                !LibraryRole.HOUSEKEEPING.includes(name)
+                    || (timed && SCHEDULER.matcher(name).matches()));
   }
 
   private static List<Thread> all() {

@@ -1,20 +1,16 @@
 package dev.synod.junit.spring.workers;
 
+import dev.synod.agent.libraries.LibraryRole;
 import dev.synod.junit.reflect.ObjectField;
+import dev.synod.junit.reflect.ObjectWalk;
+import dev.synod.junit.reflect.ObjectWalk.Visit;
 import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.spring.memory.Snapshot;
 import java.security.CodeSource;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.ConcurrentModificationException;
-import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Function;
@@ -32,65 +28,24 @@ import org.springframework.aop.framework.AopProxyUtils;
  */
 record TaskTarget(Object object, boolean own, List<Object> wrappers) {
 
-  /** They only pass a task on. */
-  private static final List<String> DECORATORS =
-      names(
-          """
-          org.springframework.scheduling. org.springframework.core.task. org.springframework.aop.
-          org.springframework.util.concurrent. org.springframework.security.concurrent.
-          org.springframework.context.event. com.google.common.util.concurrent. kotlin.concurrent.
-          """);
-
-  /** Pools, drivers, and the sandbox of a test. */
-  private static final List<String> CONNECTIONS =
-      names(
-          """
-          com.zaxxer. com.alibaba.druid. org.apache.commons.dbcp2. org.apache.commons.pool2.
-          org.apache.tomcat.jdbc. com.mchange. io.agroal. oracle. org.postgresql. com.mysql.
-          org.mariadb. org.h2. org.hsqldb. com.microsoft.sqlserver. org.flywaydb. liquibase.
-          org.testcontainers. com.github.dockerjava. io.zonky. dev.synod.junit.jdbc.
-          """);
-
-  /** The threads of these and of the connections serve requests, logs, metrics, caches or tests. */
-  private static final List<String> HOUSEKEEPING =
-      names(
-          """
-          java. javax. jakarta. jdk. sun. com.sun. dev.synod. org.springframework. org.hibernate.
-          com.atomikos. com.arjuna. org.apache.catalina. org.apache.tomcat. org.apache.coyote.
-          org.eclipse.jetty. io.undertow. org.xnio. org.jboss. io.netty. reactor. org.apache.hc.
-          org.apache.http. okhttp3. okio. org.slf4j. ch.qos.logback. org.apache.logging.
-          org.apache.log4j. org.apache.commons.logging. io.micrometer. org.LatencyUtils.
-          io.opentelemetry. io.prometheus. zipkin2. brave. io.sentry. com.codahale.metrics.
-          com.github.benmanes. com.google.common. org.ehcache. net.sf.ehcache. org.junit.
-          org.mockito. org.awaitility. com.github.tomakehurst. wiremock.
-          """);
-
-  private static final List<String> CALLERS =
-      names("reactor.core.publisher. com.google.common.util.concurrent.");
-
-  private static final List<String> SPRING_WORKERS =
-      names("org.springframework.session. org.springframework.integration.");
-
   /** Quartz starts its threads before they refer to a job or a database. */
   private static final String QUARTZ = "org.quartz.";
 
   private static final int DEEPEST = 8;
   private static final int MOST_OBJECTS = 20_000;
 
-  private record Step(Object object, @Nullable Step from, int depth) {}
-
   /** Returns the target of a thread or task; null if that is housekeeping. */
   static @Nullable TaskTarget of(Object work, Predicate<Class<?>> own) {
-    Step library = null;
-    for (Step step : walk(work, object -> wrapped(object, own))) {
-      if (own.test(step.object.getClass())) {
-        return new TaskTarget(target(step.object), true, path(step));
+    Visit library = null;
+    for (Visit visit : walk(work, object -> wrapped(object, own))) {
+      if (own.test(visit.object().getClass())) {
+        return new TaskTarget(target(visit.object()), true, path(visit));
       }
-      if (library == null && isLibrary(step.object.getClass())) {
-        library = step;
+      if (library == null && isLibrary(visit.object().getClass())) {
+        library = visit;
       }
     }
-    return library == null ? null : new TaskTarget(library.object, false, path(library));
+    return library == null ? null : new TaskTarget(library.object(), false, path(library));
   }
 
   /**
@@ -100,11 +55,13 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
   static @Nullable TaskTarget ofCallback(Object work, Predicate<Class<?>> own) {
     Function<Object, List<?>> next =
         object ->
-            isIn(object.getClass().getName(), CALLERS) ? values(object) : wrapped(object, own);
+            LibraryRole.CALLBACKS.includes(object.getClass())
+                ? values(object)
+                : wrapped(object, own);
     return walk(work, next).stream()
-        .filter(step -> own.test(step.object.getClass()))
+        .filter(visit -> own.test(visit.object().getClass()))
         .findFirst()
-        .map(step -> new TaskTarget(step.object, true, path(step)))
+        .map(visit -> new TaskTarget(visit.object(), true, path(visit)))
         .orElse(null);
   }
 
@@ -120,7 +77,7 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
         || reaches(DataSource.class::isInstance, own);
   }
 
-  /** Whether it refers to an object of the application, such as a listener. */
+  /** Whether the target refers to an object of the application, such as a listener. */
   boolean mayCall(Predicate<Class<?>> own) {
     return reaches(each -> own.test(each.getClass()), own);
   }
@@ -134,7 +91,7 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
     return owners;
   }
 
-  /** Returns their fields that hold this thread. */
+  /** Returns the fields of the target and its owners that hold this thread. */
   List<ObjectField> slotsOf(Thread thread) {
     List<ObjectField> slots = new ArrayList<>();
     for (Object owner : owners()) {
@@ -146,7 +103,7 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
     return slots;
   }
 
-  /** Records their memory; null if another thread is changing it. */
+  /** Records the memory of the target and its owners; null if another thread is changing it. */
   @Nullable Snapshot snapshot(Predicate<Class<?>> own, Predicate<Object> isBean) {
     try {
       return Snapshot.of(owners(), own, isBean);
@@ -164,8 +121,8 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
   static boolean isLibrary(Class<?> type) {
     return !type.isArray()
         && type.getClassLoader() != null
-        && !isHousekeeping(type.getName())
-        && !isIn(type.getName(), DECORATORS);
+        && !LibraryRole.HOUSEKEEPING.includes(type)
+        && !LibraryRole.TASK_DECORATOR.includes(type);
   }
 
   /** Whether a class belongs to a library that may use the time for more than logs and timeouts. */
@@ -173,18 +130,9 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
     return isLibrary(type) || type.getName().startsWith("org.springframework.security.");
   }
 
-  static boolean isHousekeeping(String className) {
-    return (isIn(className, HOUSEKEEPING) || isConnecting(className))
-        && !isIn(className, SPRING_WORKERS);
-  }
-
-  static boolean isConnecting(String className) {
-    return isIn(className, CONNECTIONS);
-  }
-
   private boolean reaches(Predicate<Object> goal, Predicate<Class<?>> own) {
     return walk(object, each -> own.test(each.getClass()) ? List.of() : parts(each)).stream()
-        .anyMatch(step -> goal.test(step.object));
+        .anyMatch(visit -> goal.test(visit.object()));
   }
 
   private static List<?> parts(Object object) {
@@ -193,9 +141,7 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
       return values(object);
     }
     if (type.getPackageName().equals("java.util.concurrent") && !type.isArray()) {
-      return object instanceof Map<?, ?> map
-          ? new ArrayList<>(map.values())
-          : object instanceof Collection<?> all ? new ArrayList<>(all) : List.of();
+      return ObjectWalk.elementsOf(object);
     }
     // An iterator would fail if another thread changed the collection.
     if (type.getPackageName().equals("java.util") && !type.isArray()) {
@@ -210,10 +156,10 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
     if (own.test(type)) {
       return List.of();
     }
-    if (isIn(type.getName(), DECORATORS) && isTask(object)) {
+    if (LibraryRole.TASK_DECORATOR.includes(type) && isTask(object)) {
       return values(object);
     }
-    if (isIn(type.getName(), DECORATORS)) {
+    if (LibraryRole.TASK_DECORATOR.includes(type)) {
       return type.getSimpleName().endsWith("MethodInvocation") ? values(object) : List.of();
     }
     List<Object> values = isTask(object) ? values(object) : new ArrayList<>();
@@ -231,38 +177,29 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
   }
 
   private static List<Object> values(Object object) {
-    List<Object> values = new ArrayList<>();
-    for (ObjectField slot : ObjectField.includingJdk(object)) {
-      Object value = slot.field().getType().isPrimitive() ? null : slot.get();
-      if (value != null) {
-        values.add(value);
-      }
-    }
-    return values;
+    return ObjectField.references(ObjectField.includingJdk(object));
   }
 
   /** Returns the reachable objects, the nearest first. */
-  private static List<Step> walk(Object root, Function<Object, List<?>> next) {
-    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    List<Step> steps = new ArrayList<>();
-    Deque<Step> pending = new ArrayDeque<>(List.of(new Step(root, null, 0)));
-    seen.add(root);
-    while (!pending.isEmpty() && steps.size() < MOST_OBJECTS) {
-      Step step = pending.remove();
-      steps.add(step);
-      for (Object object : step.depth < DEEPEST ? next.apply(step.object) : List.of()) {
-        if (object != null && seen.add(object)) {
-          pending.add(new Step(object, step, step.depth + 1));
-        }
+  private static List<Visit> walk(Object root, Function<Object, List<?>> next) {
+    List<Visit> visits = new ArrayList<>();
+    ObjectWalk walk = new ObjectWalk();
+    walk.add(root);
+    walk.run(visit -> {
+      visits.add(visit);
+      if (visit.depth() < DEEPEST && walk.size() < MOST_OBJECTS) {
+        next.apply(visit.object()).forEach(walk::add);
       }
-    }
-    return steps;
+    });
+    return visits.subList(0, Math.min(visits.size(), MOST_OBJECTS));
   }
 
-  private static List<Object> path(Step last) {
+  private static List<Object> path(Visit last) {
     List<Object> path = new ArrayList<>();
-    for (Step step = last.from == null ? last : last.from; step != null; step = step.from) {
-      path.addFirst(step.object);
+    for (Visit visit = last.from() == null ? last : last.from();
+        visit != null;
+        visit = visit.from()) {
+      path.addFirst(visit.object());
     }
     return path;
   }
@@ -270,13 +207,5 @@ record TaskTarget(Object object, boolean own, List<Object> wrappers) {
   private static Object target(Object bean) {
     Object behind = AopProxyUtils.getSingletonTarget(bean);
     return behind == null ? bean : target(behind);
-  }
-
-  private static boolean isIn(String className, List<String> prefixes) {
-    return prefixes.stream().anyMatch(className::startsWith);
-  }
-
-  private static List<String> names(String text) {
-    return List.of(text.replace('\n', ' ').strip().split(" ", -1));
   }
 }

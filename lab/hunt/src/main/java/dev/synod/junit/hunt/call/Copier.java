@@ -7,6 +7,7 @@ import dev.synod.junit.reflect.ObjectField;
 import dev.synod.junit.reflect.ObjectWalk;
 import dev.synod.junit.spring.Mocks;
 import java.io.Serializable;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EventObject;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.test.context.BootstrapWith;
+import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.util.SerializationUtils;
 
 /**
@@ -125,6 +130,9 @@ final class Copier {
     if (type.getName().equals("org.springframework.mock.web.MockHttpServletResponse")) {
       return BeanUtils.instantiateClass(type);
     }
+    if (value instanceof ApplicationEvent event) {
+      return event(name, event, change);
+    }
     if (JdkValues.hasInheritedState(type)) {
       return serialized(name, value);
     }
@@ -212,6 +220,22 @@ final class Copier {
         field.in(copy).set(copy(nameOf(field, name), content, changeOf(field, change)));
       }
     }
+    return copy;
+  }
+
+  /**
+   * Copies an event with its source, a protected field of the JDK that serialization would lose.
+   */
+  private Object event(String name, ApplicationEvent event, Substitution change)
+      throws ReflectiveOperationException {
+    Object copy = object(name, event, change);
+    Object source = event.getSource();
+    boolean isTest =
+        source != null
+            && TestContextAnnotationUtils.hasAnnotation(source.getClass(), BootstrapWith.class);
+    MethodHandles.privateLookupIn(ApplicationEvent.class, MethodHandles.lookup())
+        .findVarHandle(EventObject.class, "source", Object.class)
+        .set(copy, isTest ? source : copy(name, source, change));
     return copy;
   }
 

@@ -34,6 +34,20 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- Only so that Maven builds this module and its parent first, for PrivateMembersTest. -->
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-boot-libraries-oldest</artifactId>
+      <version>1</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-spring-boot-starter</artifactId>

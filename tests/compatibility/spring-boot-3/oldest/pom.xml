@@ -13,7 +13,7 @@
 
   <artifactId>synod-spring-boot-oldest</artifactId>
   <name>Synod: simulations on the oldest Spring Boot</name>
-  <description>Repeats the tests of the simulated clients, which read private fields, on Spring Boot 3.0.</description>
+  <description>Repeats the tests of the simulated clients, and runs a hunt, on Spring Boot 3.0.</description>
 
   <properties>
     <!-- The versions that this line of Spring Boot selects, in place of the project's own. -->
@@ -40,6 +40,11 @@
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-hunt</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -153,6 +158,7 @@
                 <include>**/ports/OwnPortTest.java</include>
                 <include>**/ports/SameAsTomcatTest.java</include>
                 <include>**/ports/BootClientsTest.java</include>
+                <include>**/wallet/*.java</include>
               </testIncludes>
               <implicit>class</implicit>
             </configuration>

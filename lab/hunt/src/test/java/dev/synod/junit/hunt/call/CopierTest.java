@@ -2,8 +2,8 @@ package dev.synod.junit.hunt.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.junit.hunt.call.Call.Substitution;
 import dev.synod.junit.escape.OwnCode;
+import dev.synod.junit.hunt.call.Call.Substitution;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;

@@ -37,9 +37,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "hunt",
     description = {
-      "Finds races in a Spring Boot service, using its ordinary tests.",
-      "Runs the tests with Maven or Gradle, and repeats their requests concurrently and with"
-          + " faults. The results must be those of some serial order."
+      "Finds races in a Spring Boot service, with or without tests.",
+      "Runs the tests with Maven or Gradle, or starts the application on a disposable database,"
+          + " and repeats recorded and generated requests concurrently and with faults. The"
+          + " results must be those of some serial order."
     },
     footer = {
       "",
@@ -84,9 +85,12 @@ public final class HuntCommand implements Callable<Integer>, Completable {
         report.prepare(build.project());
         EntryReader reader = new EntryReader(results);
         Watch watch = new Watch(reader, budget, terminal, interrupt);
-        BuildResult built = build.run(watch);
+        Launches launches = new Launches(build, watch, budget);
+        BuildResult built = build.run(launches::lookAtTests);
+        launches.run();
         List<Entry> entries = watch.end();
-        return report.print(terminal, resultOf(build, built, entries, reader.unfinished(), budget));
+        return report.print(
+            terminal, resultOf(build, built, launches, entries, reader.unfinished(), budget));
       } finally {
         delete(scratch);
       }
@@ -97,37 +101,57 @@ public final class HuntCommand implements Callable<Integer>, Completable {
   }
 
   private HuntResult resultOf(
-      Build build, BuildResult built, List<Entry> entries, int unfinished, Budget budget) {
+      Build build,
+      BuildResult built,
+      Launches launches,
+      List<Entry> entries,
+      int unfinished,
+      Budget budget) {
     Path log = shown(build.log());
     List<String> notes = new ArrayList<>(sideEffects(built));
-    boolean sawDatabase =
-        entries.stream().anyMatch(e -> e instanceof Entry.Schema || e instanceof Entry.Planned);
-    Optional<String> spared = UnrunTests.obstacle(entries);
-    if (spared.isPresent() && !interrupt.requested()) {
-      notes.addFirst(spared.get());
-      throw new BadInputException(String.join(" ", notes));
+    if (launches.notes().isEmpty() && !interrupt.requested()) {
+      Optional<String> obstacle = obstacle(built, launches, entries, budget);
+      if (obstacle.isPresent()) {
+        notes.addFirst(obstacle.get());
+        throw new BadInputException(String.join(" ", notes) + " The build's output is in " + log);
+      }
     }
-    Optional<Problem> obstacle = sawDatabase ? Optional.empty() : built.obstacle();
-    if (obstacle.isPresent() && !interrupt.requested()) {
-      notes.addFirst(obstacle.get().message());
-      throw new BadInputException(String.join(" ", notes) + " The build's output is in " + log);
-    }
+    notes.addAll(launches.notes());
     HuntResult.End end = HuntResult.End.COMPLETE;
     if (interrupt.requested()) {
       end = HuntResult.End.INTERRUPTED;
-    } else if (built.stopped()) {
+    } else if (built.stopped() || Instant.now().isAfter(budget.stop())) {
       end = HuntResult.End.OUT_OF_TIME;
     } else if (built.failure().isPresent()) {
       end = HuntResult.End.BUILD_FAILED;
       notes.add("Not all tests have run, because " + built.failure().get().message());
     }
-    built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
+    if (launches.notes().isEmpty()) {
+      built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
+    }
     List<Entry> all = new ArrayList<>(entries);
+    all.addAll(launches.failures());
     if (end == HuntResult.End.COMPLETE && unfinished == 0) {
       all.addAll(UnrunTests.among(built.springTests(), entries));
     }
     return new HuntResult(
         build.project(), build.root(), all, unfinished, end, budget.total(), notes, log);
+  }
+
+  /** Returns why the project cannot be run, given that the hunt has started no application. */
+  private static Optional<String> obstacle(
+      BuildResult built, Launches launches, List<Entry> entries, Budget budget) {
+    boolean planned = entries.stream().anyMatch(Entry.Planned.class::isInstance);
+    if (!planned && !launches.failures().isEmpty()) {
+      return Optional.of(
+              launches.failures().stream()
+                  .map(each -> each.subject() + ": " + each.reason())
+                  .collect(Collectors.joining(" ")))
+          .filter(any -> Instant.now().isBefore(budget.lastTrial()));
+    }
+    boolean sawDatabase = planned || entries.stream().anyMatch(Entry.Schema.class::isInstance);
+    return UnrunTests.obstacle(entries)
+        .or(() -> built.obstacle().filter(any -> !sawDatabase).map(Problem::message));
   }
 
   private static List<String> sideEffects(BuildResult built) {

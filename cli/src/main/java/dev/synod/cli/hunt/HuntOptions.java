@@ -42,8 +42,17 @@ final class HuntOptions {
       names = "--tests",
       paramLabel = "PATTERN",
       split = ",",
-      description = "Test classes to run, such as OrderTest or '*IT' (default: all).")
+      description =
+          "Test classes to run, such as OrderTest or '*IT' (default: all). The name of the"
+              + " application's class selects its start without tests.")
   private List<String> tests = new ArrayList<>();
+
+  @Option(
+      names = "--recorded-only",
+      description =
+          "Use only the calls of the tests: generate no requests, and do not start the"
+              + " application.")
+  private boolean recordedOnly;
 
   @Option(
       names = "--budget",
@@ -131,6 +140,7 @@ final class HuntOptions {
     properties.put("synod.hunt.instances", Integer.toString(instances));
     properties.put("synod.hunt.ignore", String.join(",", ignored));
     properties.put("synod.hunt.keys", String.join(",", keys));
+    properties.put(TestRun.GENERATE, recordedOnly ? "false" : "");
     properties.values().removeIf(String::isEmpty);
     TestRun run = new TestRun(new TestSelection(tests), arguments, properties);
     // The JVM of the tests would abort without a usable message.

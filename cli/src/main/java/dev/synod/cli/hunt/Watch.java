@@ -48,8 +48,7 @@ final class Watch implements Build.Observer {
     entries.addAll(reader.next());
     Instant now = Instant.now();
     if (interrupt.requested() || now.isAfter(budget.stop())) {
-      stopping = true;
-      return Optional.of(interrupt.requested() ? AFTER_INTERRUPT : AFTER_BUDGET);
+      return Optional.of(stop());
     }
     if (redrawing || now.isAfter(nextLine)) {
       nextLine = now.plus(BETWEEN_LINES);
@@ -58,10 +57,26 @@ final class Watch implements Build.Observer {
     return Optional.empty();
   }
 
-  /** Removes the progress, and returns all entries. */
+  /** Notes that the running JVMs are being stopped, and returns their time to clean up. */
+  Duration stop() {
+    stopping = true;
+    return interrupt.requested() ? AFTER_INTERRUPT : AFTER_BUDGET;
+  }
+
+  /** Whether no further trial may start. */
+  boolean isOver() {
+    return interrupt.requested() || Instant.now().isAfter(budget.lastTrial());
+  }
+
+  <T extends Entry> List<T> all(Class<T> type) {
+    return entries.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Removes the progress when a process has ended, and returns all entries. */
   List<Entry> end() throws IOException {
     progress.clear();
     reader.next().stream().filter(each -> !stopping || outlastsAStop(each)).forEach(entries::add);
+    stopping = false;
     return List.copyOf(entries);
   }
 

@@ -11,6 +11,8 @@ import dev.synod.testing.RequiresTool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +108,68 @@ class HuntBuildsTest {
             .formatted(SPRING_BOOT, version("h2")));
 
     hunt("", "build", "--gradle-user-home=" + folder.resolve("gradle"));
+  }
+
+  @Test
+  @RequiresTool("mariadbd")
+  void anApplicationWithoutUsableTestsIsStartedOnADisposableServer() throws IOException {
+    writeServiceWithoutUsableTests();
+    try (ServerSocketChannel real = ServerSocketChannel.open()) {
+      real.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+      project.write(
+          "service/src/main/resources/application.properties",
+          "spring.datasource.url=jdbc:mariadb://127.0.0.1:"
+              + real.socket().getLocalPort()
+              + "/bank");
+
+      Outcome outcome =
+          run(
+              List.of(
+                  project.directory().toString(),
+                  "--write-test=all",
+                  "--budget=20m",
+                  "--",
+                  "-Dmaven.repo.local=" + REPOSITORY));
+
+      assertThat(outcome.out().replaceAll("\\s+", " "))
+          .contains("started bank.Bank itself", "does not compile", "POST /deposits", "balance")
+          .doesNotContain("stood in");
+      assertThat(outcome.status()).isEqualTo(1);
+      assertThat(real.accept()).isNull();
+    }
+    try (Stream<Path> tests = Files.list(project.directory().resolve("target/synod/tests/bank"))) {
+      assertThat(tests)
+          .anySatisfy(test ->
+              assertThat(test)
+                  .content()
+                  .contains("@SpringBootTest(classes = Bank.class)", "url=${TEST_DATABASE_URL}"));
+    }
+  }
+
+  private void writeServiceWithoutUsableTests() throws IOException {
+    project.writeSources("service/", "test");
+    project.write("library/src/test/java/bank/FailingTest.java", "does not compile");
+    project.write(
+        "service/src/main/java/bank/Deposits.java",
+        """
+        package bank;
+
+        @org.springframework.web.bind.annotation.RestController
+        record Deposits(Wallets wallets) {
+          @org.springframework.web.bind.annotation.PostMapping("/deposits")
+          void deposit() {
+            wallets.deposit(10);
+          }
+        }
+        """);
+    project.write("pom.xml", parentPom());
+    project.write("library/pom.xml", modulePom("library", ""));
+    String untested =
+        service()
+            .replace("spring-boot-test", "spring-boot-starter-webmvc")
+            .replace("org.junit.jupiter", "org.mariadb.jdbc")
+            .replace("junit-jupiter", "mariadb-java-client");
+    project.write("service/pom.xml", modulePom("service", untested));
   }
 
   private String hunt(String module, String buildDirectory, String... more) throws IOException {

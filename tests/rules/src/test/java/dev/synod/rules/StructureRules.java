@@ -169,6 +169,9 @@ final class StructureRules {
         // An agent that throws aborts the JVM, and logging is not configured when it starts.
         .and()
         .doNotHaveFullyQualifiedName(root + ".agent.Agent")
+        // This is the main class of a JVM whose output is the log of a hunt.
+        .and()
+        .doNotHaveFullyQualifiedName(root + ".junit.hunt.launch.Launch")
         .should(ACCESS_STANDARD_STREAMS)
         .orShould()
         .callMethod(System.class, "exit", int.class)

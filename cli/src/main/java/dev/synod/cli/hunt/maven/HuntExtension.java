@@ -35,7 +35,11 @@ public final class HuntExtension extends AbstractMavenLifecycleParticipant {
       boolean hunted = isHunted(project);
       boolean compilesTests = hunted || testJars.contains(model.getArtifactId());
       testJars.addAll(TestPlugins.testJarsOf(model, compilesTests));
-      if (hunted) {
+      new ApplicationModule(instructions, project).addTestSupport();
+      if (Boolean.parseBoolean(instructions.text("withoutTests"))) {
+        session.getUserProperties().setProperty("maven.test.skip", "true");
+        TestPlugins.removeFrom(model, true);
+      } else if (hunted) {
         new TestPlugins(instructions, session.getUserProperties()).adapt(model);
         afterPackaging |= TestPlugins.runAfterPackaging(model);
       } else {

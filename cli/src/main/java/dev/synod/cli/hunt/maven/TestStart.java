@@ -11,6 +11,9 @@ public final class TestStart implements MojoExecutionListener {
 
   @Override
   public void beforeMojoExecution(MojoExecutionEvent event) {
+    if (event.getExecution().getGoal().matches("testCompile|test-compile|test")) {
+      new ApplicationModule(instructions, event.getProject()).writeLibraries();
+    }
     if (TestPlugins.runsTests(event.getExecution().getGoal(), event.getExecution().getPlugin())) {
       Artifact spring = event.getProject().getArtifactMap().get("org.springframework:spring-core");
       instructions.report("testing " + (spring == null ? "" : spring.getVersion()));

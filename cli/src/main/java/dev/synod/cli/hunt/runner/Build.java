@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,10 @@ public final class Build {
   private final Map<String, String> environment;
   private final Exchange exchange;
   private final Path log;
+  private List<Application> applications = List.of();
+
+  /** The latest command that has started the build tool. */
+  private @Nullable ProcessBuilder working;
 
   private Build(BuildTool tool, TestRun run, Map<String, String> environment, Path scratch) {
     this.tool = tool;
@@ -86,6 +91,10 @@ public final class Build {
     SourceFiles sources = SourceFiles.in(tool.root());
     List<String> springTests =
         SpringTests.in(sources, this::covers).stream().filter(run.tests()::selects).toList();
+    applications =
+        SpringTests.applications(sources).stream()
+            .filter(each -> covers(each.module()) && run.mayStart(each))
+            .toList();
     createLog();
     Attempt best = null;
     for (List<String> launcher : launchers) {
@@ -99,6 +108,57 @@ public final class Build {
     }
     return new BuildResult(
         tool.name(), run.tests(), Objects.requireNonNull(best), sources.changed(), springTests);
+  }
+
+  /** Returns the selected applications, except those that are known to offer nothing to a hunt. */
+  public List<Application> applications() throws IOException {
+    List<Application> huntable = new ArrayList<>();
+    for (Application each : applications) {
+      ApplicationJvm jvm = jvmOf(each);
+      if (jvm.libraries().isEmpty() || jvm.isHuntable()) {
+        huntable.add(each);
+      }
+    }
+    return exchange.events().hasOnlyOldSpring() ? List.of() : huntable;
+  }
+
+  private List<Path> applicationModules() {
+    return applications.stream().map(Application::module).toList();
+  }
+
+  private ApplicationJvm jvmOf(Application application) throws IOException {
+    return new ApplicationJvm(
+        application, exchange.libraries(applicationModules().indexOf(application.module())));
+  }
+
+  /** Builds again without tests, if those of another module may have held up an application. */
+  public void compile(List<Application> wanted, Observer observer) throws IOException {
+    for (Application each : wanted) {
+      if (working != null && !each.module().equals(root()) && jvmOf(each).libraries().isEmpty()) {
+        note("\nBuilding without tests");
+        exchange.prepare(run, tool, List.of(), applicationModules(), true);
+        execute(working, observer);
+        return;
+      }
+    }
+  }
+
+  /**
+   * Hunts in an application without its tests.
+   *
+   * @param deadline the time after which no trial starts
+   * @return false if the build has not compiled the application
+   */
+  public boolean launch(Application application, Instant deadline, Observer observer)
+      throws IOException {
+    ApplicationJvm jvm = jvmOf(application);
+    if (jvm.libraries().isEmpty()) {
+      return false;
+    }
+    note("\nStarting " + application.name() + " without tests");
+    Path directory = Files.createTempDirectory(exchange.directory(), "application");
+    execute(logged(jvm.prepare(run, deadline, directory)), testing -> observer.look(true));
+    return true;
   }
 
   private boolean covers(Path module) {
@@ -135,39 +195,40 @@ public final class Build {
   private Attempt attempt(
       List<String> launcher, Path jdk, List<String> springTests, Observer observer)
       throws IOException {
-    exchange.prepare(run, tool, springTests);
+    exchange.prepare(run, tool, springTests, applicationModules(), false);
     List<String> command = new ArrayList<>(launcher);
     command.addAll(tool.arguments(exchange.directory(), run.arguments()));
     note("\nRunning " + String.join(" ", launcher) + " with the JDK in " + jdk);
     long position = Files.size(log);
     ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(tool.workingDirectory().toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(log.toFile()));
-    builder.environment().clear();
-    builder.environment().putAll(environment);
+        logged(new ProcessBuilder(command).directory(tool.workingDirectory().toFile()));
     builder.environment().put("JAVA_HOME", jdk.toString());
     builder.environment().put(Gradle.TEST_JDK, Jdks.own().toString());
     builder.environment().put(Exchange.VARIABLE, exchange.instructions().toString());
-    Attempt.End end;
-    Process process = start(builder);
-    if (process == null) {
-      end = Attempt.End.FAILED;
-    } else {
-      process.getOutputStream().close();
-      end = follow(process, observer);
+    Attempt.End end = execute(builder, observer);
+    if (exchange.events().started()) {
+      working = builder;
     }
     return new Attempt(end, exchange.events(), BuildOutput.read(log, position));
   }
 
-  private @Nullable Process start(ProcessBuilder builder) throws IOException {
+  /** Gives a process the log and the user's environment. */
+  private ProcessBuilder logged(ProcessBuilder builder) {
+    builder.environment().clear();
+    builder.environment().putAll(environment);
+    return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
+  }
+
+  private Attempt.End execute(ProcessBuilder builder, Observer observer) throws IOException {
+    Process process;
     try {
-      return builder.start();
+      process = builder.start();
     } catch (IOException refused) {
       note(ErrorMessage.reason(refused));
-      return null;
+      return Attempt.End.FAILED;
     }
+    process.getOutputStream().close();
+    return follow(process, observer);
   }
 
   private Attempt.End follow(Process process, Observer observer) throws IOException {

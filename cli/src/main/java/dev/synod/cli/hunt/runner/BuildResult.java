@@ -102,7 +102,8 @@ public final class BuildResult {
     return tests.patterns().isEmpty()
         ? problem(
             "the build runs no tests",
-            "Add a @SpringBootTest, even an empty one. The hunt then lists what it should call.")
+            "Without tests, a hunt needs a @SpringBootApplication with Spring MVC and a SQL"
+                + " database. Otherwise, add a @SpringBootTest that calls the services.")
         : problem(
             "no test class that the build runs matches " + String.join(",", tests.patterns()),
             "Correct --tests, or pass the profile that runs the class after --.");

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The two files that the command shares with the Maven extension and the Gradle init script.
+ * The files that the command shares with the Maven extension and the Gradle init script.
  *
  * <p>The variable {@value #VARIABLE} names a properties file with these instructions:
  *
@@ -21,6 +21,10 @@ import java.util.Properties;
  *   <li>{@code named}: {@code true} if the user has named each class, without a wildcard
  *   <li>{@code springTests.N}: the selected classes that {@link SpringTests} has found
  *   <li>{@code module}: the directory of the modules to test, or nothing for all
+ *   <li>{@code applications.N}: the modules with an application. Once one is compiled, the build
+ *       writes its run-time class path and Spring's test support to the file {@code libraries.N}
+ *       beside the events, an entry in each line.
+ *   <li>{@code withoutTests}: {@code true} if only these class paths are wanted
  *   <li>{@code events}: the file to which the build appends the line {@code started}, and before
  *       each run of tests the word {@code testing} with the version of Spring, if there is one
  * </ul>
@@ -55,13 +59,15 @@ record Exchange(Path directory) {
   }
 
   /** Writes the instructions for a build, and forgets the events of an earlier one. */
-  void prepare(TestRun run, BuildTool tool, List<String> springTests) throws IOException {
+  void prepare(
+      TestRun run,
+      BuildTool tool,
+      List<String> springTests,
+      List<Path> applications,
+      boolean withoutTests)
+      throws IOException {
     List<String> options = TestJvm.options(run);
-    Path optionsFile =
-        Files.write(
-            directory.resolve("options"),
-            TestJvm.quoted(options).toList(),
-            Charset.forName(System.getProperty("native.encoding")));
+    Path optionsFile = writeArguments(directory.resolve("options"), options);
     Properties values = new Properties();
     values.setProperty("java", Programs.in(Jdks.own().resolve("bin"), "java").toString());
     values.setProperty("javaVersion", Integer.toString(Runtime.version().feature()));
@@ -71,11 +77,29 @@ record Exchange(Path directory) {
     values.setProperty("tests", run.tests().regex());
     values.setProperty("named", Boolean.toString(run.tests().namesEachClass()));
     setList(values, "springTests", springTests);
+    setList(values, "applications", applications);
+    values.setProperty("withoutTests", Boolean.toString(withoutTests));
     values.setProperty("module", tool.root().equals(tool.project()) ? "" : "" + tool.project());
     values.setProperty("events", Files.writeString(eventsFile(), "").toString());
     try (OutputStream out = Files.newOutputStream(instructions())) {
       values.store(out, null);
     }
+  }
+
+  /** Writes an argument file of the Java launcher. */
+  static Path writeArguments(Path file, List<String> arguments) throws IOException {
+    return Files.write(
+        file,
+        TestJvm.quoted(arguments).toList(),
+        Charset.forName(System.getProperty("native.encoding")));
+  }
+
+  /** Returns the class path of a module with an application; empty until it is compiled. */
+  List<Path> libraries(int module) throws IOException {
+    Path file = directory.resolve("libraries." + module);
+    return Files.exists(file)
+        ? Files.readAllLines(file).stream().map(Path::of).toList()
+        : List.of();
   }
 
   private static void setList(Properties values, String name, List<?> items) {

@@ -28,7 +28,13 @@ record Maven(Path project, Path root, List<Path> modules) implements BuildTool {
   /** These classes are only named, because Maven's own are not on the command's class path. */
   private static final List<String> EXTENSION =
       List.of(
-          "HuntExtension", "Instructions", "Parameters", "SideTasks", "TestPlugins", "TestStart");
+          "ApplicationModule",
+          "HuntExtension",
+          "Instructions",
+          "Parameters",
+          "SideTasks",
+          "TestPlugins",
+          "TestStart");
 
   static Maven of(Path project, List<String> arguments) {
     // Without a profile, Maven would not find a module that only a profile lists.

@@ -7,15 +7,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the test classes whose Spring context may have a database. It reads their sources, because
- * the build must be told about them before it compiles anything.
+ * Finds the test classes whose Spring context may have a database, and the applications. It reads
+ * their sources, because the build must be told about them before it compiles anything.
  */
 final class SpringTests {
 
@@ -23,6 +25,8 @@ final class SpringTests {
       Pattern.compile(
           "(?:(.*?)/)??src/(?!main/)[^/]+/(?:java|kotlin)/(?:.*/)?([^/]+)\\.(?:java|kt)");
 
+  private static final Pattern MAIN_FILE =
+      Pattern.compile(FILE.pattern().replace("(?!main/)[^/]+", "main"));
   private static final Pattern COMMENT_OR_TEXT =
       Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|/\\*.*?\\*/|//[^\\n]*");
 
@@ -88,6 +92,21 @@ final class SpringTests {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** Returns the applications of all modules, sorted by their files. */
+  static List<Application> applications(SourceFiles sources) {
+    List<Application> found = new ArrayList<>();
+    for (Path file : new TreeSet<>(sources.times().keySet())) {
+      Matcher parts = MAIN_FILE.matcher(file.toString().replace('\\', '/'));
+      if (parts.matches()) {
+        Path module = sources.root().resolve(Objects.requireNonNullElse(parts.group(1), ""));
+        read(sources.root().resolve(file), parts.group(2)).stream()
+            .filter(type -> type.isConcrete() && type.head().contains("SpringBootApplication"))
+            .forEach(type -> found.add(new Application(type.qualified(), module)));
+      }
+    }
+    return found;
   }
 
   private static List<Type> read(Path file, String name) {

@@ -83,7 +83,7 @@ public final class TestJvm {
         .map(option -> '"' + option + '"');
   }
 
-  private static Path locationOf(String type) throws IOException {
+  static Path locationOf(String type) throws IOException {
     String file = type.replace('.', '/') + ".class";
     URL url = Objects.requireNonNull(TestJvm.class.getResource("/" + file), file);
     try {

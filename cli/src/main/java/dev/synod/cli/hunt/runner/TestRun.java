@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
  */
 public record TestRun(TestSelection tests, List<String> arguments, Map<String, String> properties) {
 
+  /** The property that is {@code false} if a hunt uses only the calls of the tests. */
+  public static final String GENERATE = "synod.hunt.generate";
+
   private static final String AGENT = "-Dsynod.hunt.agent=";
 
   /** Returns the options that the arguments give to the agent; usually none. */
@@ -20,5 +23,10 @@ public record TestRun(TestSelection tests, List<String> arguments, Map<String, S
         .filter(each -> each.startsWith(AGENT))
         .map(each -> each.substring(AGENT.length()))
         .collect(Collectors.joining(","));
+  }
+
+  /** Whether the hunt may start an application itself. */
+  boolean mayStart(Application application) {
+    return !"false".equals(properties.get(GENERATE)) && tests.selects(application.name());
   }
 }

@@ -51,6 +51,7 @@ public final class Transformer implements ClassFileTransformer {
     rules.addAll(IsolationRules.all());
     rules.addAll(ThreadRules.all());
     rules.addAll(ClientRules.all());
+    rules.addAll(DriverRules.all());
     rules.addAll(ExecutorRules.all());
     rules.addAll(RandomRules.all());
     rules.addAll(PasswordRules.all());

@@ -151,6 +151,12 @@ public final class Hunt {
     campaign().addOnce(new Entry.NotRun(testClass, campaign().redaction().text(reason)));
   }
 
+  /** Says how the start of an application without its tests has ended. */
+  public static void launched(String application, List<String> notes, @Nullable String failure) {
+    String cause = failure == null ? null : campaign().redaction().text(failure);
+    campaign().add(new Entry.Launched(application, notes, cause));
+  }
+
   /** Says that the context of a test class has no DataSource. */
   public static void noDatabase(String testClass) {
     campaign().addOnce(new Entry.NoDatabase(testClass));

@@ -51,6 +51,19 @@ final class MainClasses {
     return application;
   }
 
+  /** Returns the classes of the applications in a servlet context that is not a slice. */
+  static List<String> wholeWebApplications(ApplicationContext context) {
+    // A slice has the property of its own bootstrapper instead.
+    String whole = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+    if (!context.getEnvironment().containsProperty(whole)
+        || !context.containsBean("servletContext")) {
+      return List.of();
+    }
+    return context.getBeansWithAnnotation(SpringBootConfiguration.class).values().stream()
+        .map(bean -> ClassUtils.getUserClass(bean).getName())
+        .toList();
+  }
+
   /** Whether a class is production code of the project. */
   boolean has(Class<?> type) {
     return own.has(type)

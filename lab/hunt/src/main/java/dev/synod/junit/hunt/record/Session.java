@@ -1,6 +1,8 @@
 package dev.synod.junit.hunt.record;
 
+import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.Hunt;
+import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import java.util.ArrayList;
@@ -16,9 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the recordings of one JVM know about each other, and about the tests that remain. */
-final class Session {
+@Internal
+public final class Session {
 
-  static final Session JVM = new Session();
+  /** The only instance. */
+  public static final Session JVM = new Session();
 
   private static final String OPERATIONS = "the list of operations";
 
@@ -35,8 +39,8 @@ final class Session {
 
   private Session() {}
 
-  /** The JUnit Platform is about to run these top-level classes of Spring tests. */
-  void plan(Collection<String> classes) {
+  /** The JVM is about to run these top-level classes of Spring tests. */
+  public void plan(Collection<String> classes) {
     Set<String> names = ConcurrentHashMap.newKeySet();
     names.addAll(classes);
     remaining = names;
@@ -76,6 +80,10 @@ final class Session {
     List<Operation> declared = listed(OPERATIONS, context.operations()::declared);
     declared.stream().map(Operation::place).filter(Objects::nonNull).forEach(mapped::add);
     hunt.declare(declared);
+    if (context.application().obstacle().isEmpty()) {
+      MainClasses.wholeWebApplications(context.wiring().context())
+          .forEach(name -> hunt.add(new Entry.Started(name)));
+    }
     String[] profiles = context.wiring().context().getEnvironment().getActiveProfiles();
     scanned.computeIfAbsent(
         context.main().application() + " " + List.of(profiles),
@@ -105,7 +113,7 @@ final class Session {
   }
 
   /** All tests have run. */
-  void finish() {
+  public void finish() {
     declareScanned();
     Hunt.finish();
   }

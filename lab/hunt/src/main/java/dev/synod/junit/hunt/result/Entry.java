@@ -95,6 +95,18 @@ public sealed interface Entry extends Serializable {
     ASYNCHRONOUS_CLIENT
   }
 
+  /** An application has started whole, with servlets and on a clone. */
+  record Started(String application) implements Entry {}
+
+  /**
+   * The hunt has tried to start an application without its tests.
+   *
+   * @param notes sentences about what differs from the application's own configuration
+   * @param failure the root cause; null if the application has started
+   */
+  record Launched(String application, List<String> notes, @Nullable String failure)
+      implements Entry {}
+
   /** Spring has closed a context before the last test, and its trials took this long. */
   record Closed(long millis) implements Entry {}
 

@@ -106,6 +106,7 @@ public final class Reproduction {
     List<String> doubts = new ArrayList<>();
     List<TestMethod> tests = tests(fixture, rows, doubts);
     fixture.writeAnnotations(name);
+    doubts.addAll(StartProperties.write(context.getEnvironment(), types));
     startListeners();
     Stubs stubs =
         new Stubs(

@@ -88,6 +88,8 @@ public final class Hikari {
   /** Returns such a copy that gets its connections elsewhere. */
   public static DataSource redirect(DataSource pool, DataSource connections) {
     DataSource copy = copy(pool);
+    // The connections have the user who has actually logged in, whom the pool may not know.
+    DriverCalls.call(copy, "setUsername", (Object) null);
     for (PrivateMember field :
         List.of(
             PrivateMember.HIKARI_URL,

@@ -1,0 +1,119 @@
+package dev.synod.cli.hunt;
+
+import dev.synod.cli.hunt.runner.Application;
+import dev.synod.cli.hunt.runner.Build;
+import dev.synod.cli.hunt.runner.Problem;
+import dev.synod.junit.hunt.result.Entry;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the applications that no test has started, and says what came of it. */
+final class Launches {
+
+  /** With less time, each of many applications would start, and none would get to its trials. */
+  private static final Duration LEAST_SHARE = Duration.ofMinutes(2);
+
+  private static final String TOO_LATE = "the hunt ended before it started; raise --budget";
+  private static final String ADVICE =
+      "Pass the properties or the profile that it needs, as in -- -Dname=value"
+          + " -Dspring.profiles.active=dev.";
+
+  private final Build build;
+  private final Watch watch;
+  private final Budget budget;
+  private final List<String> notes = new ArrayList<>();
+  private final List<Entry.Omitted> failures = new ArrayList<>();
+  private @Nullable Instant endOfTests;
+
+  Launches(Build build, Watch watch, Budget budget) {
+    this.build = build;
+    this.watch = watch;
+    this.budget = budget;
+  }
+
+  /** Follows the build, and stops tests that have used half of the time without an application. */
+  Optional<Duration> lookAtTests(boolean testing) throws IOException {
+    Optional<Duration> stop = watch.look(testing);
+    if (stop.isPresent() || !testing) {
+      return stop;
+    }
+    if (endOfTests == null) {
+      endOfTests = endOfShare(2);
+    }
+    boolean late = Instant.now().isAfter(endOfTests);
+    return late && watch.all(Entry.Started.class).isEmpty() && !unstarted().isEmpty()
+        ? Optional.of(watch.stop())
+        : Optional.empty();
+  }
+
+  private Instant endOfShare(int parts) {
+    Instant now = Instant.now();
+    return now.plus(Duration.between(now, budget.lastTrial()).dividedBy(parts));
+  }
+
+  private List<Application> unstarted() throws IOException {
+    List<Entry.Started> started = watch.all(Entry.Started.class);
+    return build.applications().stream()
+        .filter(each -> !started.contains(new Entry.Started(each.name())))
+        .toList();
+  }
+
+  /** Starts one application after the other, each with a share of the remaining time. */
+  void run() throws IOException {
+    watch.end();
+    if (!watch.isOver()) {
+      build.compile(unstarted(), watch);
+    }
+    List<Application> left = new ArrayList<>(unstarted());
+    while (!left.isEmpty()) {
+      Instant share =
+          Collections.max(List.of(endOfShare(left.size()), Instant.now().plus(LEAST_SHARE)));
+      Instant deadline = Collections.min(List.of(share, budget.lastTrial()));
+      Application next = left.removeFirst();
+      if (watch.isOver()) {
+        failures.add(new Entry.Omitted(next.name(), TOO_LATE));
+      } else if (build.launch(next, deadline, watch)) {
+        watch.end();
+        describe(next.name());
+      }
+    }
+  }
+
+  private void describe(String name) {
+    Entry.Launched launched =
+        watch.all(Entry.Launched.class).stream()
+            .filter(each -> each.application().equals(name))
+            .reduce((earlier, later) -> later)
+            .orElse(null);
+    if (launched == null) {
+      String reason = watch.isOver() ? TOO_LATE : "its JVM exited during the start.";
+      failures.add(new Entry.Omitted(name, reason));
+      return;
+    }
+    String details =
+        launched.notes().stream().map(note -> " " + note).collect(Collectors.joining());
+    if (launched.failure() == null) {
+      notes.add("The hunt started " + name + " itself, on a disposable database." + details);
+    } else {
+      Problem problem = new Problem("it does not start", launched.failure(), ADVICE + details);
+      failures.add(new Entry.Omitted(name, problem.message()));
+    }
+  }
+
+  /** Returns a note for each application that has started. */
+  List<String> notes() {
+    return notes;
+  }
+
+  /** Returns the applications that have not started. */
+  List<Entry.Omitted> failures() {
+    return failures;
+  }
+}

@@ -1,0 +1,41 @@
+package dev.synod.agent.hooks;
+
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** Leads the JDBC drivers to other databases, wherever the application has got its URLs from. */
+public final class DriverHooks {
+
+  /** Chooses the databases. The bootstrap class loader does not see {@code java.sql}. */
+  public interface Redirection {
+
+    /** Returns the result of {@code Driver.connect}, or null to let the driver proceed. */
+    @Nullable Object connect(Object driver, String url, @Nullable Properties properties)
+        throws Exception;
+
+    /** Returns the URL that H2 opens in place of the given one. */
+    String h2Url(String url);
+  }
+
+  private static volatile @Nullable Redirection redirection;
+
+  private DriverHooks() {}
+
+  /** Redirects all later connections of the JVM. */
+  public static void redirectWith(Redirection databases) {
+    redirection = databases;
+  }
+
+  /** See {@link Redirection#connect}. */
+  public static @Nullable Object connect(Object driver, String url, @Nullable Properties properties)
+      throws Exception {
+    Redirection databases = redirection;
+    return databases == null ? null : databases.connect(driver, url, properties);
+  }
+
+  /** See {@link Redirection#h2Url}. */
+  public static String h2Url(String url) {
+    Redirection databases = redirection;
+    return databases == null ? url : databases.h2Url(url);
+  }
+}

@@ -1,0 +1,21 @@
+package dev.synod.junit.hunt.launch;
+
+/** Ends a start that cannot lead to trials. The message is a clause about the application. */
+final class StartDeclined extends RuntimeException {
+
+  private final boolean repaired;
+
+  StartDeclined(String reason) {
+    this(reason, false);
+  }
+
+  StartDeclined(String reason, boolean repaired) {
+    super(reason);
+    this.repaired = repaired;
+  }
+
+  /** Whether the settings have been changed, so that the next attempt may succeed. */
+  boolean isRepaired() {
+    return repaired;
+  }
+}

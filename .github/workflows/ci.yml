@@ -46,6 +46,19 @@ jobs:
           name: site
           path: out/site
 
+  # This job has not been run yet, so a failure does not block a change.
+  testcontainers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    continue-on-error: true
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+      - name: Hunt with real containers
+        run: >-
+          ./mvnw --batch-mode --projects lab/hunt --also-make verify -Dsynod.docker=true
+          '-Dtest=dev.synod.junit.hunt.schema.*Test' -Dsurefire.failIfNoSpecifiedTests=false
+
   # These two jobs have not been run yet, so a failure does not block a change.
   other-systems:
     runs-on: ${{ matrix.os }}

@@ -32,6 +32,12 @@ final class Circumstances {
     if (schemas.stream().anyMatch(Entry.Schema::unusedMigrations)) {
       notes.add("The project has migrations that the tests do not run.");
     }
+    List<Entry.Migrated> migrated = result.all(Entry.Migrated.class);
+    if (migrated.stream().anyMatch(each -> each.constraints() > 0)) {
+      notes.add("The trials add the keys and checks that only the migrations declare.");
+    }
+    // Later failures often follow from the first, and each question names its own.
+    migrated.stream().flatMap(each -> each.failures().stream()).findFirst().ifPresent(notes::add);
     List<String> drivers =
         schemas.stream().flatMap(each -> each.otherEngines().stream()).distinct().toList();
     List<String> declared = drivers.stream().filter(each -> isDeclared(each, sources)).toList();

@@ -174,6 +174,7 @@ record Report(
       conditions.add("It occurred only with two instances of the application.");
     }
     if (finding.hasDuplicateRow()
+        && result.all(Entry.Migrated.class).isEmpty()
         && result.all(Entry.Schema.class).stream().anyMatch(Entry.Schema::byHibernate)) {
       conditions.add(
           "Hibernate generated or updated the schema of the tests. A unique key that only the"

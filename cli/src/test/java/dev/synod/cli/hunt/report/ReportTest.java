@@ -329,6 +329,15 @@ class ReportTest {
   }
 
   @Test
+  void aMigrationThatFailedIsNamed() throws Exception {
+    addWithdrawal(lostUpdate(at("withdraw", 18)));
+    add(new Entry.Migrated(1, List.of("H2 rejects a part of V2__key.sql.")));
+
+    assertThat(report("--details").out())
+        .containsIgnoringWhitespaces("The trials add the keys", "V2__key.sql");
+  }
+
+  @Test
   void aFindingShowsItsColumnsTraceLineAndFix() throws Exception {
     addWithdrawal(lostUpdate(at("withdraw", 0), at("withdraw", 18)));
     add(tried(race(WITHDRAW, RENAME), lostUpdate(at("withdraw", 18))));

@@ -4,6 +4,7 @@ import dev.synod.junit.diagnosis.Account;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.schema.SchemaGaps;
 import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.serial.Deviation;
 import dev.synod.junit.serial.Evidence;
@@ -25,10 +26,12 @@ final class Alarms {
   private static final int MOST_PLACES = 6;
 
   private final Script script;
+  private final SchemaGaps gaps;
   private final Redaction redaction;
   private final Supplier<Alarm.Test> test;
 
-  Alarms(Script script, Campaign campaign, Supplier<Alarm.Test> test) {
+  Alarms(Script script, Campaign campaign, SchemaGaps gaps, Supplier<Alarm.Test> test) {
+    this.gaps = gaps;
     this.script = script;
     this.test = test;
     this.redaction = campaign.redaction();
@@ -39,9 +42,10 @@ final class Alarms {
     Symptom symptom = deviation.symptom();
     Account account = evidence.account();
     Account.Cause cause = account.cause();
+    String doubt = script.doubt().isEmpty() ? gaps.doubt(evidence).orElse("") : script.doubt();
     Alarm.Certainty certainty =
         switch (symptom.severity()) {
-          case VIOLATION -> certainty();
+          case VIOLATION -> certainty(doubt);
           case QUESTION -> Alarm.Certainty.QUESTION;
           case NOTE -> Alarm.Certainty.NOTE;
         };
@@ -49,7 +53,7 @@ final class Alarms {
         certainty,
         symptom(deviation),
         sentence(symptom.summary()),
-        redaction.text(deviation.isViolation() ? script.doubt() : symptom.doubt()),
+        redaction.text(deviation.isViolation() ? doubt : symptom.doubt()),
         deviation.differences().stream().flatMap(this::changes).limit(MOST_CHANGES).toList(),
         account.table(redaction::text),
         cause == null
@@ -74,7 +78,7 @@ final class Alarms {
       throw failure;
     }
     return new Alarm(
-        certainty(),
+        certainty(script.doubt()),
         Alarm.Symptom.RESPONSES,
         "Two requests use an object that is not thread-safe at the same time.",
         redaction.text(script.doubt()),
@@ -92,8 +96,8 @@ final class Alarms {
     };
   }
 
-  private Alarm.Certainty certainty() {
-    return script.doubt().isEmpty() ? Alarm.Certainty.FINDING : Alarm.Certainty.QUESTION;
+  private static Alarm.Certainty certainty(String doubt) {
+    return doubt.isEmpty() ? Alarm.Certainty.FINDING : Alarm.Certainty.QUESTION;
   }
 
   private static String sentence(String clause) {

@@ -11,6 +11,8 @@ import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.hunt.schema.MigratedSchema;
+import dev.synod.junit.hunt.schema.SchemaGaps;
 import dev.synod.junit.hunt.writer.Reproduction;
 import dev.synod.junit.serial.Compared;
 import dev.synod.junit.serial.EarlierDoubts;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
 /** Makes the trials of one application context, and reports their results. */
@@ -52,13 +55,31 @@ final class Explorer {
   private final Campaign campaign;
   private final SimulatedApplication application;
   private final ApplicationContext context;
-  private final Premises premises;
+  private final Premises underMigrations;
+  private final Premises underTestSchema;
+  private @Nullable MigratedSchema migrations;
 
   Explorer(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
     this.campaign = campaign;
     this.application = application;
     this.context = context;
-    this.premises = new Premises(campaign, context);
+    this.underMigrations = new Premises(campaign, context);
+    this.underTestSchema = new Premises(campaign, context);
+  }
+
+  /** Returns the constraints of the migrations, which run at the first call. */
+  MigratedSchema migrations() {
+    if (migrations == null) {
+      migrations =
+          MigratedSchema.read(
+              context,
+              result ->
+                  campaign.addOnce(
+                      new Entry.Migrated(
+                          result.constraints(),
+                          result.failures().stream().map(campaign.redaction()::text).toList())));
+    }
+    return migrations;
   }
 
   /**
@@ -72,6 +93,11 @@ final class Explorer {
     }
     List<Candidate> next =
         pending.stream().filter(each -> each.priority() == candidate.priority()).toList();
+    return make(candidate, next, true);
+  }
+
+  /** Tries the arrangements in turn, with or without the constraints of the migrations. */
+  private Optional<Candidate> make(Candidate candidate, List<Candidate> next, boolean constrained) {
     String reason = "";
     for (Supplier<Script> arrangement : candidate.arrangements()) {
       Script script;
@@ -80,7 +106,7 @@ final class Explorer {
       } catch (Uncopyable immovable) {
         continue;
       }
-      switch (attempt(script, next)) {
+      switch (attempt(script, next, constrained)) {
         case Made made -> {
           return report(candidate, script, made);
         }
@@ -93,7 +119,9 @@ final class Explorer {
         case Unfit unfit -> reason = reason.isEmpty() ? unfit.reason() : reason;
       }
     }
-    return giveUp(candidate, reason);
+    // A test may use values that production rejects, such as the ID of a row that does not exist.
+    boolean repeat = constrained && migrations != null && migrations.addsConstraints();
+    return repeat ? make(candidate, next, false) : giveUp(candidate, reason);
   }
 
   private Optional<Candidate> giveUp(Candidate candidate, String reason) {
@@ -121,15 +149,21 @@ final class Explorer {
     return settled ? Optional.empty() : candidate.onTwoInstances(script, mayDiffer);
   }
 
-  private Attempt attempt(Script script, List<Candidate> next) {
+  private Attempt attempt(Script script, List<Candidate> next, boolean constrained) {
+    Premises premises = constrained ? underMigrations : underTestSchema;
     Optional<String> known = premises.refusal(script);
     if (known.isPresent()) {
       return new Unfit(known.get());
     }
 
     try {
+      MigratedSchema schema = migrations();
       return application.with(
-          script.host().before(), stage -> attemptIsolated(script, next, stage));
+          script.host().before(),
+          stage ->
+              constrained
+                  ? schema.enforce(gaps -> attemptIsolated(script, next, stage, premises, gaps))
+                  : attemptIsolated(script, next, stage, premises, schema.unenforced()));
     } catch (Obstacle.Met met) {
       return new Impossible(met.obstacle().reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
@@ -139,9 +173,10 @@ final class Explorer {
   }
 
   /** Adds the caveats that hold whether or not the trial has found something. */
-  private Attempt attemptIsolated(Script script, List<Candidate> next, Stage stage) {
+  private Attempt attemptIsolated(
+      Script script, List<Candidate> next, Stage stage, Premises premises, SchemaGaps gaps) {
     try (Isolation isolation = Isolation.begin()) {
-      Attempt attempt = attempt(script, next, stage);
+      Attempt attempt = attempt(script, next, stage, premises, gaps);
       if (!(attempt instanceof Made made)) {
         return attempt;
       }
@@ -156,7 +191,8 @@ final class Explorer {
     }
   }
 
-  private Attempt attempt(Script script, List<Candidate> next, Stage stage) {
+  private Attempt attempt(
+      Script script, List<Candidate> next, Stage stage, Premises premises, SchemaGaps gaps) {
     premises.probe(script, next, stage);
     if (!premises.hold(script)) {
       return premises.refusal(script).<Attempt>map(Unfit::new).orElseGet(Late::new);
@@ -167,7 +203,7 @@ final class Explorer {
             .withFaultLimit(1)
             .withFaults(script.faults().toArray(Fault[]::new))
             .unattended(campaign::isOver);
-    Alarms alarms = new Alarms(script, campaign, () -> test(script, stage));
+    Alarms alarms = new Alarms(script, campaign, gaps, () -> test(script, stage));
     try {
       PassReport passed =
           stage.simulate("hunt", script.trial().instances(), simulation, performance::run);

@@ -8,6 +8,7 @@ import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.hunt.schema.MigratedSchema;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.Schema;
 import dev.synod.junit.spring.SimulatedApplication;
@@ -88,6 +89,11 @@ public final class Hunt {
     } finally {
       LOCK.unlock();
     }
+  }
+
+  /** Returns the constraints that only the project's migrations declare. */
+  public MigratedSchema migrations() {
+    return explorer.migrations();
   }
 
   /** Adds a call that can be repeated. */
@@ -179,7 +185,7 @@ public final class Hunt {
     if (left < 0) {
       campaign.finishAtExit();
     }
-    boolean lasts = left >= 0 && !Containers.areDeclaredBy(testClass);
+    boolean lasts = left >= 0 && !application.database().hasDeclaredContainer();
     explore(lasts ? (left + 1) * 2 : partsAtTheEnd());
   }
 

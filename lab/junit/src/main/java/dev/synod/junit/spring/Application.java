@@ -2,6 +2,7 @@ package dev.synod.junit.spring;
 
 import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.jdbc.Sandbox;
+import dev.synod.junit.jdbc.server.DatabaseContainer;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.hook.InstanceHook;
 import dev.synod.junit.spring.redis.RedisHook;
@@ -74,6 +75,7 @@ final class Application {
       application = new Application(configuration, remoteTypes, hunted);
     } else {
       keepSchemaAndPorts(context);
+      Containers.share(application.instances.getFirst().context(), context);
     }
     context.getBeanFactory().registerSingleton(BEAN, application);
     InstanceContext instance = new InstanceContext(application, context);
@@ -146,8 +148,12 @@ final class Application {
     return hunt == null ? null : hunt.redis;
   }
 
-  /** Tells a sandbox the user of the migrations, who may own the tables. */
-  void nameMigrator(Sandbox sandbox) {
+  /**
+   * Gives a sandbox the rights to clone: those that a container's root can grant, and those of the
+   * user of the migrations, who may own the tables.
+   */
+  void authorize(Sandbox sandbox) {
+    Containers.findDatabases(this).forEach(DatabaseContainer::grantPrivileges);
     Environment properties = instances.getFirst().context().getEnvironment();
     for (String tool : List.of("spring.liquibase.", "spring.flyway.")) {
       String user = properties.getProperty(tool + "user", "");

@@ -4,6 +4,7 @@ import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.jdbc.server.DatabaseContainer;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Obstacle.Kind;
@@ -51,6 +52,7 @@ final class HuntedContext {
   private volatile @Nullable Obstacle danger;
   private volatile boolean running;
   private volatile @Nullable StateMemory initial;
+  private volatile List<DatabaseContainer> containers = List.of();
   private boolean prepared;
   private volatile boolean begun;
   private @Nullable Journal trials;
@@ -154,6 +156,7 @@ final class HuntedContext {
       try {
         Journal journal = open(null);
         tests = journal;
+        containers = Containers.findDatabases(application);
         application.use(journal.sandbox());
       } catch (Obstacle.Met met) {
         obstacle = met.obstacle();
@@ -182,7 +185,7 @@ final class HuntedContext {
             ? Journal.open(statement -> listeners.forEach(each -> each.accept(statement)))
             : parent.child();
     try {
-      application.nameMigrator(journal.sandbox());
+      application.authorize(journal.sandbox());
       sources().forEach(journal.sandbox()::add);
       return journal;
     } catch (RuntimeException failure) {
@@ -195,7 +198,19 @@ final class HuntedContext {
     if (obstacle == null && tests == null) {
       return Optional.of(new Obstacle(Kind.CLOSED, "The context has not started yet."));
     }
+    if (obstacle == null && !containers.stream().allMatch(DatabaseContainer::isRunning)) {
+      return Optional.of(
+          new Obstacle(
+              Kind.CLOSED,
+              "The database container stopped before the trials were complete. Raise --budget, or"
+                  + " declare the container as a bean."));
+    }
     return Optional.ofNullable(obstacle);
+  }
+
+  /** Returns the database containers that were running when the context started. */
+  List<DatabaseContainer> containers() {
+    return containers;
   }
 
   /** Returns the journal of the tests' clones. */

@@ -132,7 +132,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     if (test != null && test.hasApplicationContext()) {
       application = Application.of(test.getApplicationContext());
       application.use(ofClass);
-      Optional.ofNullable(ofClass).ifPresent(application::nameMigrator);
+      Optional.ofNullable(ofClass).ifPresent(application::authorize);
     }
   }
 
@@ -211,7 +211,7 @@ final class Sandboxes implements TestExecutionListener, Ordered {
     }
     Sandbox sandbox = ofMethod == null ? ofClass : ofMethod;
     application = Application.of(context.getApplicationContext());
-    Optional.ofNullable(sandbox).ifPresent(application::nameMigrator);
+    Optional.ofNullable(sandbox).ifPresent(application::authorize);
     application.prepareWorkers(simulated, () -> applications().forEach(each -> each.use(sandbox)));
     if (simulated && sandbox != null) {
       application.instances().getFirst().dataSources().wrappers().forEach(sandbox::add);

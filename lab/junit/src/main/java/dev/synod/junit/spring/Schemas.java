@@ -36,6 +36,8 @@ final class Schemas {
     boolean unused =
         (origin == Origin.HIBERNATE || origin == Origin.SCRIPTS)
             && (migrator(context) != Origin.UNKNOWN
+                || Stream.of("flyway.locations", "flyway.locations[0]", "liquibase.change-log")
+                    .anyMatch(key -> context.getEnvironment().containsProperty("spring." + key))
                 || MIGRATIONS.stream().anyMatch(pattern -> exists(context, pattern)));
     List<String> others =
         DRIVERS.stream()

@@ -125,6 +125,11 @@ public final class SimulatedApplication {
     return StateMemory.of(first, roots);
   }
 
+  /** Returns the first database. */
+  public HuntedDatabase database() {
+    return new HuntedDatabase(hunt);
+  }
+
   /**
    * Describes the schema of the first database.
    *

@@ -23,7 +23,13 @@ public record Account(List<Row> rows, @Nullable Cause cause, List<Line> lines) {
    * @param story a sentence about what the threads did
    */
   @Internal
-  public record Cause(String title, String story, String fix) {}
+  public record Cause(String title, String story, String fix) {
+
+    /** Whether one request has overwritten the change of another. */
+    public boolean isLostUpdate() {
+      return title.equals(Anomaly.LOST_UPDATE.title());
+    }
+  }
 
   /**
    * An event.

@@ -12,6 +12,7 @@ import dev.synod.junit.jdbc.h2.H2Clone;
 import dev.synod.junit.jdbc.mysql.MysqlClone;
 import dev.synod.junit.jdbc.postgres.PostgresClone;
 import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.DatabaseContainer;
 import dev.synod.junit.jdbc.server.Hikari;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
@@ -20,6 +21,7 @@ import dev.synod.junit.jdbc.server.Source;
 import dev.synod.junit.time.SetUpClock;
 import dev.synod.junit.time.StoredTimes;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -128,6 +131,23 @@ public final class Sandbox implements AutoCloseable {
    */
   public void add(SimulatedDataSource source) {
     redirect(source.target());
+  }
+
+  /** Returns unpooled connections to the clone of a database, or nothing if it has no clone. */
+  public Optional<DataSource> cloneOf(SimulatedDataSource source) throws SQLException {
+    lock.lock();
+    try {
+      Login login = route(source.target()).login();
+      Clone clone = Objects.requireNonNull(databases.get(login.database)).copy();
+      if (clone == null) {
+        return Optional.empty();
+      }
+      CloneDataSource connections = new CloneDataSource(clone, login);
+      cleanUp.push(connections::close);
+      return Optional.of(connections);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Sets the time that real threads see in the clones. Without one, that is the real time. */
@@ -239,11 +259,25 @@ public final class Sandbox implements AutoCloseable {
         throw new SQLException(refusal);
       }
       Route known = routes.get(target);
-      return known != null
-          ? known
-          : route(target, Source.inspect(target, sample -> new Login(target, sample)));
+      if (known != null) {
+        return known;
+      }
+      holdContainer(target);
+      return route(target, Source.inspect(target, sample -> new Login(target, sample)));
     } finally {
       lock.unlock();
+    }
+  }
+
+  /**
+   * Keeps the server of a {@code jdbc:tc:} URL running until the clones are dropped. The driver
+   * stops the server with its last connection, and does not count the connections to clones.
+   */
+  private void holdContainer(DataSource target) throws SQLException {
+    Optional<String> url = DatabaseContainer.driverUrl(target);
+    if (url.isPresent()) {
+      cleanUp.push(DriverManager.getConnection(url.get())::close);
+      DatabaseContainer.ofDriver(target).ifPresent(DatabaseContainer::grantPrivileges);
     }
   }
 

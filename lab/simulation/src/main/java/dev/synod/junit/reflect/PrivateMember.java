@@ -171,6 +171,9 @@ public enum PrivateMember {
   HIBERNATE_TENANT_RANGES("tenantSpecificState", "org.hibernate.id.enhanced.PooledOptimizer"),
   LIQUIBASE_ENABLED("shouldRun", "liquibase.integration.spring.SpringLiquibase"),
 
+  // Testcontainers
+  CONTAINERS_BY_URL("jdbcUrlContainerCache", "org.testcontainers.jdbc.ContainerDatabaseDriver"),
+
   // HikariCP
   HIKARI_CONFIG("config", "com.zaxxer.hikari.pool.HikariPool"),
   HIKARI_CLOSER("closeConnectionExecutor", "com.zaxxer.hikari.pool.HikariPool"),

@@ -11,6 +11,7 @@ import dev.synod.junit.hunt.generate.Response;
 import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.hunt.schema.MigratedSchema;
 import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
@@ -84,6 +85,7 @@ final class GeneratedCalls {
 
   private void generate(List<Route> writes, List<Route> queries) {
     SimulatedApplication application = context.application();
+    MigratedSchema migrations = hunt.migrations();
     State ofTests = application.capture();
     long endMillis = hunt.endOfGeneration();
     try (Isolation isolation = Isolation.begin()) {
@@ -99,7 +101,9 @@ final class GeneratedCalls {
               context.main()::has,
               (content, visit) -> send(content, visit, isolation),
               () -> System.currentTimeMillis() >= endMillis);
-      new RequestGenerator(target, writes, this::keep).run(queries).forEach(hunt::add);
+      migrations
+          .enforce(gaps -> new RequestGenerator(target, writes, this::keep).run(queries))
+          .forEach(hunt::add);
     } finally {
       ThreadContext.EMPTY.bind(context.wiring().context());
       application.restore(ofTests, ofTests.databases());

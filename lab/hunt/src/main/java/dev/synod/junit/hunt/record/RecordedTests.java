@@ -83,6 +83,7 @@ final class RecordedTests implements TestExecutionListener, Ordered {
     Hunt ofContext = Hunt.of(test.getApplicationContext());
     if (!ofContext.equals(hunt)) {
       hunt = ofContext;
+      endBeforeContainerStops(test, context);
       Session.JVM.declare(context, ofContext);
       if (RecordedContext.SERVLETS) {
         ofContext.beforeFirstTrial(
@@ -98,6 +99,19 @@ final class RecordedTests implements TestExecutionListener, Ordered {
       recording = next;
     } else {
       Hunt.omitted(name, "it runs concurrently with another test");
+    }
+  }
+
+  /** Brings the end of the class forward, if the JUnit Platform runs the tests. */
+  private void endBeforeContainerStops(TestContext test, RecordedContext context) {
+    if (context.application().database().hasDeclaredContainer()
+        && Session.JVM.classesAfter(test.getTestClass()) >= 0) {
+      LastTestEnd.schedule(
+          test.getTestClass(),
+          () -> {
+            afterTestClass(test);
+            hunt = null;
+          });
     }
   }
 

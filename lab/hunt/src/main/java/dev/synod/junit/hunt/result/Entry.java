@@ -80,6 +80,14 @@ public sealed interface Entry extends Serializable {
       implements Entry {}
 
   /**
+   * The hunt has tried the migrations that the tests of a context do not run.
+   *
+   * @param constraints how many constraints the trials add to the schema of the tests
+   * @param failures for each migration that could not be applied, the cause and the next step
+   */
+  record Migrated(int constraints, List<String> failures) implements Entry {}
+
+  /**
    * The application has code whose effects a trial can neither simulate nor undo.
    *
    * @param classes the simple names of those that contain it

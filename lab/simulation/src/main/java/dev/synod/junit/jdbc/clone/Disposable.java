@@ -1,12 +1,11 @@
 package dev.synod.junit.jdbc.clone;
 
-import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
+import dev.synod.junit.jdbc.server.DatabaseContainer;
 import dev.synod.junit.jdbc.server.Login;
 import dev.synod.junit.jdbc.server.Product;
 import java.util.Arrays;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** Decides whether a test may work in a database itself, and overwrite its data. */
@@ -34,9 +33,9 @@ public final class Disposable {
 
   /** Whether Testcontainers' driver has started the server, and stops it with its last client. */
   public static boolean isContainer(DataSource source) {
-    return Login.layers(source).stream()
-        .flatMap(layer -> Stream.of("url", "jdbcUrl").map(url -> DriverCalls.property(layer, url)))
-        .anyMatch(url -> String.valueOf(url).matches("jdbc:tc:(?!.*TC_REUSABLE=true).*"));
+    return DatabaseContainer.driverUrl(source)
+        .filter(url -> !url.contains("TC_REUSABLE=true"))
+        .isPresent();
   }
 
   public static boolean isMigrationHistory(String table) {

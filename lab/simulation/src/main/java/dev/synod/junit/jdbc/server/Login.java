@@ -93,6 +93,8 @@ public final class Login {
         };
     this.driver = (Driver) DriverCalls.create(DriverCalls.load(connection, type));
     properties.put("user", user);
+    // Testcontainers' driver ignores the password of the DataSource.
+    DatabaseContainer.ofDriver(source).ifPresent(own -> properties.put("password", own.password()));
     layers(source).forEach(layer -> addProperties(layer, properties));
     this.rights = product == Product.POSTGRESQL ? rights(sample) : Rights.ALL;
   }

@@ -1,0 +1,72 @@
+package dev.synod.junit.hunt.schema;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.api.migration.JavaMigration;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.Conventions;
+
+/** Runs the migrations with the project's Flyway. Settings that name a database are not used. */
+final class FlywayRun {
+
+  private FlywayRun() {}
+
+  /** Returns whether there are any migrations. */
+  static boolean migrate(ApplicationContext context, ScratchDatabase scratch) throws SQLException {
+    if (context.getBeanNamesForType(JavaMigration.class).length > 0) {
+      throw new SQLException("some migrations are beans, which may use any database");
+    }
+    Binder settings = Binder.get(context.getEnvironment());
+    Map<String, String> options = new HashMap<>();
+    for (String name :
+        List.of(
+            "locations",
+            "schemas",
+            "default-schema",
+            "target",
+            "sql-migration-prefix",
+            "sql-migration-separator",
+            "sql-migration-suffixes",
+            "placeholder-replacement")) {
+      settings
+          .bind("spring.flyway." + name, String[].class)
+          .ifBound(values ->
+              options.put(
+                  "flyway." + Conventions.attributeNameToPropertyName(name),
+                  String.join(",", values).replace("{vendor}", scratch.vendor)));
+    }
+    settings
+        .bind("spring.flyway.placeholders", Bindable.mapOf(String.class, String.class))
+        .ifBound(
+            all -> all.forEach((name, value) -> options.put("flyway.placeholders." + name, value)));
+    return Flyway.configure()
+            .configuration(options)
+            .dataSource(scratch)
+            .callbacks(
+                new Callback[] {
+                  new BaseCallback() {
+                    @Override
+                    public void handle(Event event, Context state) {
+                      if (event == Event.BEFORE_EACH_MIGRATE) {
+                        scratch.migration = state.getMigrationInfo().getScript();
+                      } else if (event == Event.AFTER_EACH_MIGRATE) {
+                        scratch.migration = ScratchDatabase.NO_MIGRATION;
+                      }
+                    }
+                  }
+                })
+            .load()
+            .migrate()
+            .migrationsExecuted
+        > 0;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.synod.junit.hunt.schema;
+
+import dev.synod.junit.jdbc.server.Product;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import liquibase.Contexts;
+import liquibase.LabelExpression;
+import liquibase.Liquibase;
+import liquibase.Scope;
+import liquibase.changelog.ChangeSet;
+import liquibase.changelog.ChangeSet.RunStatus;
+import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.visitor.AbstractChangeExecListener;
+import liquibase.database.Database;
+import liquibase.database.DatabaseFactory;
+import liquibase.database.core.H2Database;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.integration.spring.SpringResourceAccessor;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+
+/** Runs the change log with the project's Liquibase. Settings that name a database are not used. */
+final class LiquibaseRun {
+
+  /** The default of Spring Boot in YAML and XML, and that of JHipster. */
+  private static final List<String> CHANGE_LOGS =
+      List.of(
+          "db/changelog/db.changelog-master.yaml",
+          "db/changelog/db.changelog-master.xml",
+          "config/liquibase/master.xml");
+
+  /** Liquibase would otherwise report each run to its vendor. */
+  private static final Map<String, Object> OFFLINE =
+      Map.of("liquibase.analytics.enabled", false, "liquibase.hub.mode", "OFF");
+
+  private LiquibaseRun() {}
+
+  /** Returns whether there is a change log. */
+  static boolean migrate(ApplicationContext context, ScratchDatabase scratch) throws Exception {
+    Binder settings = Binder.get(context.getEnvironment());
+    Function<String, String> setting =
+        name ->
+            String.join(
+                ",",
+                settings
+                    .bind("spring.liquibase." + name, String[].class)
+                    .orElseGet(() -> new String[0]));
+    Optional<String> changeLog =
+        Optional.of(setting.apply("change-log"))
+            .filter(path -> !path.isEmpty())
+            .or(() ->
+                CHANGE_LOGS.stream()
+                    .map("classpath:"::concat)
+                    .filter(path -> context.getResource(path).exists())
+                    .findFirst());
+    if (changeLog.isEmpty()) {
+      return false;
+    }
+    Scope.child(
+        OFFLINE,
+        () -> {
+          try (Liquibase liquibase =
+              new Liquibase(changeLog.get(), new SpringResourceAccessor(context), open(scratch))) {
+            settings
+                .bind("spring.liquibase.parameters", Bindable.mapOf(String.class, String.class))
+                .ifBound(all -> all.forEach(liquibase::setChangeLogParameter));
+            liquibase.setChangeExecListener(namingMigrations(scratch));
+            liquibase.update(
+                new Contexts(setting.apply("contexts")),
+                new LabelExpression(setting.apply("label-filter")));
+          }
+        });
+    return true;
+  }
+
+  private static AbstractChangeExecListener namingMigrations(ScratchDatabase scratch) {
+    return new AbstractChangeExecListener() {
+      @Override
+      public void willRun(
+          ChangeSet change, DatabaseChangeLog log, Database database, RunStatus status) {
+        scratch.migration = change.toString(false);
+      }
+
+      @Override
+      public void ran(
+          ChangeSet change, DatabaseChangeLog log, Database database, ChangeSet.ExecType type) {
+        scratch.migration = ScratchDatabase.NO_MIGRATION;
+      }
+    };
+  }
+
+  private static Database open(ScratchDatabase scratch) throws Exception {
+    Connection connection = scratch.getConnection();
+    if (Product.of(connection) != Product.H2) {
+      return DatabaseFactory.getInstance()
+          .findCorrectDatabaseImplementation(new JdbcConnection(connection));
+    }
+    // With its own name, H2 would silently skip the changes that have a dbms attribute.
+    Database database =
+        new H2Database() {
+          @Override
+          public String getShortName() {
+            return scratch.vendor;
+          }
+        };
+    database.setConnection(new JdbcConnection(connection));
+    return database;
+  }
+}

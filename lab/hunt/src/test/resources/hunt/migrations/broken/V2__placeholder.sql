@@ -1,0 +1,1 @@
+alter table ${undefined} add unique (email);

@@ -1,0 +1,1 @@
+alter table team add constraint team_seats check (seats >= 0);

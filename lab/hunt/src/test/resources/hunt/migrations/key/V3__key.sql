@@ -1,0 +1,1 @@
+create unique index player_email on player (email);

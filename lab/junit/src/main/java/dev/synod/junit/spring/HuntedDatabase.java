@@ -1,0 +1,52 @@
+package dev.synod.junit.spring;
+
+import dev.synod.core.api.Internal;
+import dev.synod.junit.jdbc.Sandbox;
+import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.jdbc.server.Control;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** The first database of a hunted application. */
+@Internal
+public final class HuntedDatabase {
+
+  private final HuntedContext hunt;
+
+  HuntedDatabase(HuntedContext hunt) {
+    this.hunt = hunt;
+  }
+
+  /** Whether the tests declare a database container, which may stop when their class ends. */
+  public boolean hasDeclaredContainer() {
+    return !hunt.containers().isEmpty();
+  }
+
+  /** Whether the server is a container that ends with this JVM. */
+  public boolean isOnTemporaryServer() throws SQLException {
+    try (Connection connection = connect()) {
+      String url = connection.getMetaData().getURL();
+      return Disposable.isContainer(hunt.sources().getFirst().target())
+          || hunt.containers().stream().anyMatch(each -> each.isTemporaryServerOf(url));
+    }
+  }
+
+  /** Connects in auto-commit mode to the trials' clone during a trial, or else to the tests'. */
+  public Connection connect() throws SQLException {
+    Connection connection = hunt.sources().getFirst().getConnection();
+    return Control.prepared(connection, () -> connection.setAutoCommit(true));
+  }
+
+  /** Does some work on a further clone, which is then dropped. */
+  public void withScratchClone(SimulatedDataSource.SetUp work) throws Exception {
+    hunt.tests().rest();
+    try (Sandbox scratch = Sandbox.within(hunt.tests().sandbox())) {
+      hunt.application().authorize(scratch);
+      work.prepare(
+          scratch
+              .cloneOf(hunt.sources().getFirst())
+              .orElseThrow(() -> new SQLException("the database of the tests has no clone")));
+    }
+  }
+}

@@ -4,6 +4,7 @@ import dev.synod.junit.jdbc.server.DatabaseContainer;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.reflect.ObjectField;
 import java.lang.reflect.Modifier;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,6 +70,18 @@ final class Containers {
         .distinct()
         .filter(each -> Members.call(each, "getContainerId") != null)
         .toList();
+  }
+
+  /** Returns whether an address belongs to a container that ends with the tests. */
+  static boolean isTemporaryServer(Application application, InetSocketAddress address) {
+    return findRunning(application).stream()
+        .filter(each -> !(boolean) Members.get(each, "isShouldBeReused"))
+        .filter(each -> address.getHostString().equals(Members.get(each, "getHost")))
+        .anyMatch(each ->
+            ((List<?>) Members.get(each, "getExposedPorts"))
+                .stream()
+                    .anyMatch(port ->
+                        Members.get(each, "getMappedPort", port).equals(address.getPort())));
   }
 
   private static void addRelatedTypes(@Nullable Class<?> type, Set<Class<?>> types) {

@@ -63,7 +63,7 @@ final class HuntedContext {
     this.application = application;
     this.redis =
         new RedisHook(
-            address -> false,
+            address -> Containers.isTemporaryServer(application, address),
             Isolation::allow,
             command -> listeners.forEach(each -> each.accept(command)));
     listeners.add(redis::observeSql);

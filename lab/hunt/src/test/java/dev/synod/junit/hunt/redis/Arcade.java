@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
@@ -165,10 +166,11 @@ class Arcade {
     }
 
     @PostMapping("/locked")
-    void addUnderLock() throws InterruptedException {
+    void addUnderLock() {
       String owner = UUID.randomUUID().toString();
       while (!redis.opsForValue().setIfAbsent("mutex:1", owner, Duration.ofHours(1))) {
-        Thread.sleep(Duration.ofMinutes(5));
+        // Only a trial finds the lock taken, and waits in virtual time.
+        LockSupport.parkNanos(Duration.ofMinutes(5).toNanos());
       }
       try {
         add("locked");

@@ -71,7 +71,7 @@ class RedisHuntTest {
               .build();
       for (String path :
           ("lost reset expiring atomic pipeline watched locked guarded"
- + " early cached numbered published")
+                  + " early cached numbered published")
               .split(" ", -1)) {
         mvc.perform(post("/" + path));
       }
@@ -187,12 +187,16 @@ class RedisHuntTest {
 
   @Test
   void aGapInNumbersAfterACrashIsOnlyAQuestion() {
-assertThat(all(Entry.Tried.class).filter(each -> each.trial().operations().contains("POST /numbered")).flatMap(each -> each.alarms().stream()))
-.extracting(Alarm::certainty).containsOnly(Alarm.Certainty.QUESTION);
-}
+    assertThat(
+            all(Entry.Tried.class)
+                .filter(each -> each.trial().operations().contains("POST /numbered"))
+                .flatMap(each -> each.alarms().stream()))
+        .extracting(Alarm::certainty)
+        .containsOnly(Alarm.Certainty.QUESTION);
+  }
 
-@Test
-void publishingIsDeclinedByName() {
+  @Test
+  void publishingIsDeclinedByName() {
     assertThat(all(Entry.NotTried.class)).anyMatch(each -> each.reason().contains("Redis pub/sub"));
   }
 

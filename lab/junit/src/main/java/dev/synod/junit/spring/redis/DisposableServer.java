@@ -159,18 +159,23 @@ final class DisposableServer implements Closeable {
 
   /** Returns the commands that other clients and their scripts have run since the last call. */
   List<Command> takeCommands() {
-    return locked(() -> {
-      call("ECHO", marker);
-      List<String> lines = new ArrayList<>();
-      do {
-        lines.add(monitor.read().toString());
-      } while (!lines.getLast().endsWith(marker + '"'));
-      String own = Command.clientOf(lines.getLast());
-      return lines.stream()
-          .filter(line -> !Command.clientOf(line).equals(own))
-          .map(this::describe)
-          .toList();
-    });
+    return locked(() -> readMonitor().stream().map(this::describe).toList());
+  }
+
+  /** Drops these commands, which are many if another context has used the same container. */
+  void skipCommands() {
+    locked(this::readMonitor);
+  }
+
+  private List<String> readMonitor() throws IOException {
+    call("ECHO", marker);
+    List<String> lines = new ArrayList<>();
+    do {
+      lines.add(monitor.read().toString());
+    } while (!lines.getLast().endsWith(marker + '"'));
+    String own = Command.clientOf(lines.getLast());
+    lines.removeIf(line -> Command.clientOf(line).equals(own));
+    return lines;
   }
 
   private Command describe(String line) {

@@ -32,7 +32,7 @@ record KeyDump(Map<Key, Object> values, Map<Key, Long> lifetimes, String events)
           }
         });
     List<String> setting = DisposableServer.strings(server.call("CONFIG", "GET", EVENTS));
-    server.takeCommands();
+    server.skipCommands();
     return new KeyDump(values, lifetimes, setting.isEmpty() ? "" : setting.getLast());
   }
 
@@ -56,6 +56,6 @@ record KeyDump(Map<Key, Object> values, Map<Key, Long> lifetimes, String events)
                 Objects.requireNonNull(values.get(key)),
                 "REPLACE"));
     server.call("CONFIG", "SET", EVENTS, events);
-    server.takeCommands();
+    server.skipCommands();
   }
 }

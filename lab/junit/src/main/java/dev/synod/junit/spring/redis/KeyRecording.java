@@ -61,7 +61,8 @@ final class KeyRecording {
       }
       boolean writes = command.writes() && caller == Caller.OPERATION && !fills;
       listener.accept(
-          new ObservedStatement(PREFIX + (writes ? command.name() : "access"), tables, writes ? tables : Set.of()));
+          new ObservedStatement(
+              PREFIX + (writes ? command.name() : "access"), tables, writes ? tables : Set.of()));
     }
   }
 }

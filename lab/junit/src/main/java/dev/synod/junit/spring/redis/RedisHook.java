@@ -131,7 +131,7 @@ public final class RedisHook implements InstanceHook {
             + failure
             + "; install Redis or Valkey, or start Redis with Testcontainers"
         : "but a trial supports neither Redis Cluster nor a client of this class; in the tests, use"
-              + " Spring Data Redis or Redisson with a single server";
+            + " Spring Data Redis or Redisson with a single server";
   }
 
   /** Returns whether a connection factory or a Redisson client uses the disposable server. */

@@ -47,6 +47,8 @@ record ApplicationJvm(Application application, List<Path> libraries) {
     List<String> arguments = new ArrayList<>(TestJvm.options(run));
     arguments.add("-Dsynod.hunt.deadline=" + deadline.toEpochMilli());
     arguments.add("-Dsynod.hunt.ownH2=" + has("h2"));
+    arguments.add("-XX:+UseTransparentHugePages");
+    arguments.add("-Xms512m");
     arguments.add("-cp");
     arguments.add(
         classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));

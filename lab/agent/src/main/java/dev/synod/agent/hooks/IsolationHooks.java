@@ -71,6 +71,12 @@ public final class IsolationHooks {
     guard = chosen;
   }
 
+  /** Returns whether the calling thread is isolated. */
+  static boolean isolates() {
+    Guard current = guard;
+    return current != null && current.isolates();
+  }
+
   /** Precedes an action, given by its ordinal, and returns the guard's substitute or null. */
   public static @Nullable Object ask(@Nullable Object subject, int action) throws Exception {
     Guard current = guard;

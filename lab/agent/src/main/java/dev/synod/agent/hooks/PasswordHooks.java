@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves simulated threads the time of BCrypt, which is slow by design and takes longer than the
- * rest of a run. All hashes remain valid.
+ * Saves simulated threads and generated requests the time of BCrypt, which is slow by design and
+ * takes longer than the rest of a run. All hashes remain valid.
  */
 public final class PasswordHooks {
 
@@ -38,7 +38,7 @@ public final class PasswordHooks {
 
   /** The versions of BCrypt differ only for other characters than ASCII, which are left to it. */
   private static @Nullable String key(byte[] password, byte[] salt, int cost) {
-    if (ControlledThread.current() == null || cost > HIGHEST_COST) {
+    if (!isRepeatedWork() || cost > HIGHEST_COST) {
       return null;
     }
     for (byte character : password) {
@@ -55,8 +55,11 @@ public final class PasswordHooks {
    * because a test that someone has written may look at it.
    */
   public static int cost(int wanted) {
-    boolean hunts =
-        ControlledThread.current() != null && !System.getProperty("synod.hunt", "").isBlank();
+    boolean hunts = isRepeatedWork() && !System.getProperty("synod.hunt", "").isBlank();
     return hunts ? Math.min(wanted, LOWEST_COST) : wanted;
+  }
+
+  private static boolean isRepeatedWork() {
+    return ControlledThread.current() != null || IsolationHooks.isolates();
   }
 }

@@ -15,7 +15,6 @@ import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.State;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -238,7 +237,7 @@ public final class Hunt {
 
   private void explore(long endMillis, Candidate.Priority lowest) {
     while (!pending.isEmpty() && System.currentTimeMillis() < endMillis) {
-      Candidate next = Collections.min(pending, Comparator.comparing(Candidate::priority));
+      Candidate next = Collections.min(pending, Candidate.MOST_PROMISING_FIRST);
       if (next.priority().compareTo(lowest) > 0) {
         return;
       }

@@ -44,7 +44,7 @@ final class Loading {
         }
       }
     }
-    // An insert may have advanced a counter, and MySQL's TRUNCATE resets one.
+    // An insert may have advanced a counter.
     List<Counter> now = Counter.read(control, product);
     for (Counter counter : wanted.counters()) {
       if (!now.contains(counter)
@@ -101,7 +101,8 @@ final class Loading {
               if (versioned.contains(name)) {
                 MysqlHistory.empty(control, name);
               } else {
-                control.execute("truncate table " + name);
+                // TRUNCATE creates a new file, which takes far longer than deleting a few rows.
+                control.execute("delete from " + name);
               }
               for (String insert : table.getValue()) {
                 control.execute(insert);

@@ -43,7 +43,8 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
       Pattern.compile("stock|balance|capacity|copies|limit|available|initial|inventory|max");
 
   private static final Pattern END =
-      Pattern.compile("\\b(end|until|finish|due|expir|deadline|check ?out|arriv|return|to\\b)");
+      Pattern.compile(
+          "\\b(end|until|finish|clos|due|expir|deadline|check ?out|arriv|return|to\\b)");
   private static final Pattern CATEGORY =
       Pattern.compile("(status|state|type|roles?|method|action)$");
   private static final int MAX_WORDS = 8;
@@ -224,6 +225,8 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
     return Stream.of(
             past ? longAgo : ahead, today.plusDays(1), today, today.minusDays(2), ahead.plusDays(2))
         .map(day -> day.plusDays(format.contains("mm") ? 0 : end).atTime(10 + end, 0))
+        .flatMap(
+            time -> format.contains("d") ? Stream.of(time) : Stream.of(time, time.plusHours(2)))
         .map(time -> formatter.format(time.atZone(ZoneOffset.UTC)));
   }
 }

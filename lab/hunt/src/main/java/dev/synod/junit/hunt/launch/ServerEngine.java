@@ -93,7 +93,8 @@ enum ServerEngine {
         echo "create user synod identified by '$PASSWORD';
           grant all on *.* to synod with grant option;" >init.sql
         set -- --no-defaults --datadir="$DIR/data" --user="$(id -un)" --lower-case-table-names=1 \\
-          --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --skip-name-resolve
+          --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite --skip-name-resolve \\
+          --loose-innodb-flush-method=nosync --skip-innodb-file-per-table
         %s || exit
         %s --bind-address=127.0.0.1 --port=$PORT --socket=socket --init-file="$DIR/init.sql" \\
           --skip-log-bin --character-set-server=utf8mb4 --max-connections=300 &

@@ -3,6 +3,7 @@ package dev.synod.junit.hunt.plan;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.result.Trial;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,6 +28,10 @@ public final class Candidate {
     PAIR_ON_TWO_INSTANCES
   }
 
+  /** Within a priority, calls that change existing rows or several tables have more faults. */
+  public static final Comparator<Candidate> MOST_PROMISING_FIRST =
+      Comparator.comparing(Candidate::priority).thenComparingInt(each -> -each.changes);
+
   /** Each arrangement that fails costs a few runs. */
   private static final int MOST_ARRANGEMENTS = 6;
 
@@ -37,6 +42,7 @@ public final class Candidate {
   private final List<Script> ofOneTest = new ArrayList<>();
   private final List<Supplier<Script>> ofTwoTests = new ArrayList<>();
   private @Nullable String omission;
+  private int changes;
 
   Candidate(String key, Priority priority, Trial trial, boolean speculative) {
     this.key = key;
@@ -46,6 +52,10 @@ public final class Candidate {
   }
 
   void add(Script arrangement) {
+    changes =
+        arrangement.sources().stream()
+            .mapToInt(each -> each.writes().size() + (Traits.updates(each) ? 1 : 0))
+            .sum();
     if (ofOneTest.size() < MOST_ARRANGEMENTS) {
       ofOneTest.add(arrangement);
     }

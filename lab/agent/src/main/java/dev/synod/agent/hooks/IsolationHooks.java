@@ -21,8 +21,8 @@ public final class IsolationHooks {
     LOOK_UP_ADDRESS,
     /** Start the process of a {@code ProcessBuilder}. */
     START_PROCESS,
-    /** Create a statement on a JDBC connection. */
-    CREATE_STATEMENT,
+    /** Create a statement on a JDBC connection, or execute a JDBC statement. */
+    USE_DATABASE,
     /** Leave data with a client that sends it later: the client, or its Netty channel. */
     ENQUEUE,
     /** Call a void method of a Spring client that callers can do without. */
@@ -41,6 +41,9 @@ public final class IsolationHooks {
 
   /** Decides what threads may do. */
   public interface Guard {
+    /** Returns whether the calling thread may be refused a connection. */
+    boolean restrictsConnections();
+
     /** Returns whether the calling thread is isolated. */
     boolean isolates();
 
@@ -138,7 +141,8 @@ public final class IsolationHooks {
     Guard current = guard;
     SwitchHooks.beginReal();
     try {
-      Object peer = current != null && current.isolates() ? PEERS.get(descriptor) : null;
+      Object peer =
+          current != null && current.restrictsConnections() ? PEERS.get(descriptor) : null;
       if (peer != null && ask(peer, Action.CONNECT.ordinal()) != null) {
         PEERS.remove(descriptor);
       }

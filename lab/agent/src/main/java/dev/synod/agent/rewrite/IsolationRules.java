@@ -49,6 +49,7 @@ final class IsolationRules {
   static List<Rule> all() {
     IsolationRules all = new IsolationRules();
     all.guardNetwork();
+    all.guardDatabases();
     all.guardClients();
     all.redirectStreams();
     all.redirectPaths();
@@ -116,7 +117,7 @@ final class IsolationRules {
     rules.add(intercept(NETTY_SETTINGS, "get(Ljava/lang/String;", hook("nettySetting")));
   }
 
-  private void guardClients() {
+  private void guardDatabases() {
     // A clone shares its server with the original, so the address of a socket does not suffice.
     for (String type :
         List.of(
@@ -125,9 +126,29 @@ final class IsolationRules {
             "org/mariadb/jdbc/Connection",
             "org/h2/jdbc/JdbcConnection")) {
       for (String method : words("createStatement( prepareStatement( prepareCall(")) {
-        ask(type, method, 0, Action.CREATE_STATEMENT);
+        ask(type, method, 0, Action.USE_DATABASE);
       }
     }
+    // A bean or a pool may keep a statement that was prepared on the original at startup.
+    for (String type :
+        List.of(
+            "org/postgresql/jdbc/PgPreparedStatement",
+            "com/mysql/cj/jdbc/ClientPreparedStatement",
+            "org/mariadb/jdbc/ClientPreparedStatement",
+            "org/mariadb/jdbc/ServerPreparedStatement",
+            "org/h2/jdbc/JdbcPreparedStatement",
+            "org/postgresql/jdbc/PgStatement",
+            "com/mysql/cj/jdbc/StatementImpl",
+            "org/mariadb/jdbc/Statement",
+            "org/h2/jdbc/JdbcStatement")) {
+      for (String suffix : words("( Query( Update( LargeUpdate( Batch( LargeBatch(")) {
+        ask(type, "execute" + suffix, 0, Action.USE_DATABASE);
+        makeLastOptional();
+      }
+    }
+  }
+
+  private void guardClients() {
     // These clients repeat a refused write until it succeeds, which may be after the isolation.
     ask("org/apache/kafka/clients/producer/KafkaProducer", "send(", 0, Action.ENQUEUE);
     String lettuce = "io/lettuce/core/protocol/DefaultEndpoint";

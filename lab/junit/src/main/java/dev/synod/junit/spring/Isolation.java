@@ -3,6 +3,7 @@ package dev.synod.junit.spring;
 import dev.synod.agent.hooks.Installation;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.isolation.Destinations;
+import dev.synod.junit.isolation.Quarantine;
 import dev.synod.junit.isolation.Scope;
 import java.io.File;
 import java.net.InetSocketAddress;
@@ -23,6 +24,10 @@ public final class Isolation implements AutoCloseable {
   private static final List<String> NATIVE_CLIENTS =
       List.of("software.amazon.awssdk.crt.CRT", "org.sqlite.JDBC", "org.rocksdb.RocksDB");
 
+  private static final String NO_CLONE =
+      "the database %s cannot be cloned; let its user create databases, or set"
+          + " -Dsynod.jdbc.disposable=%1$s";
+
   private final Scope scope = Scope.open();
 
   private Isolation() {}
@@ -30,6 +35,12 @@ public final class Isolation implements AutoCloseable {
   /** Isolates the JVM until the scope is closed. Scopes can be nested. */
   public static Isolation begin() {
     return new Isolation();
+  }
+
+  /** Begins a scope after which only the calling thread can reach other machines. */
+  public static Isolation beginWithQuarantine() {
+    new Quarantine(Thread.currentThread(), Destinations::isTestHost).impose();
+    return begin();
   }
 
   /** Lets all scopes reach a disposable server, including all of its databases. */
@@ -52,6 +63,12 @@ public final class Isolation implements AutoCloseable {
     NATIVE_CLIENTS.stream()
         .filter(name -> ClassUtils.isPresent(name, context.getClassLoader()))
         .forEach(name -> reasons.add(name + " does its I/O in native code"));
+    Application.find(context)
+        .flatMap(Application::hunt)
+        .filter(hunt -> hunt.obstacle().isEmpty())
+        .flatMap(hunt -> hunt.tests().sandbox().borrowedDatabase())
+        .map(NO_CLONE::formatted)
+        .ifPresent(reasons::add);
     return reasons.stream()
         .findFirst()
         .map("The application cannot be isolated, because %s."::formatted);

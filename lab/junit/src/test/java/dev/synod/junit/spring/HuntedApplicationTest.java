@@ -11,6 +11,7 @@ import dev.synod.junit.PassReport;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.simulation.database.Servers;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -474,6 +475,24 @@ class HuntedApplicationTest {
       assertThat(SimulatedApplication.of(guest).danger()).isPresent();
       assertThatThrownBy(() -> guest.getBean(DataSource.class).getConnection())
           .hasMessageContaining("may not create databases");
+    }
+  }
+
+  @Test
+  @WithAgent
+  void anEmptyDatabaseWithoutACloneIsIsolatedOnlyIfItIsDisposable() {
+    jdbc.execute("create user borrower");
+    var database =
+        new DriverManagerDataSource(
+            Servers.postgres("borrowed").replaceFirst("\\?.*", "?user=borrower"));
+    try (var undeclared = start(database)) {
+      assertThat(Isolation.obstacle(undeclared)).get().asString().contains("disposable=borrowed");
+    }
+    System.setProperty("synod.jdbc.disposable", "borrowed");
+    try (var declared = start(database)) {
+      assertThat(Isolation.obstacle(declared)).isEmpty();
+    } finally {
+      System.clearProperty("synod.jdbc.disposable");
     }
   }
 

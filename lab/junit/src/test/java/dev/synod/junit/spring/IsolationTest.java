@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.junit.isolation.Quarantine;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.jvm.WithAgent;
@@ -27,9 +28,11 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -186,6 +189,41 @@ class IsolationTest {
   }
 
   @Test
+  void aQuarantineStopsTheLateDeliveryOfAThreadThatWasRunningAlready() throws Exception {
+    try (var worker = Executors.newSingleThreadExecutor();
+        Socket kept = worker.submit(this::connect).get();
+        Socket served = server.accept()) {
+      Callable<Boolean> deliver =
+          () -> {
+            kept.getOutputStream().write(1);
+            return true;
+          };
+      Isolation.beginWithQuarantine().close();
+      worker.submit(deliver).get();
+
+      // From here on, the test's server counts as another machine.
+      new Quarantine(Thread.currentThread(), host -> false).impose();
+      assertRefused(worker.submit(deliver)::get);
+      assertRefused(worker.submit(this::connect)::get);
+      kept.getOutputStream().write(2);
+      assertThat(served.getInputStream().readNBytes(2)).containsExactly(1, 2);
+    } finally {
+      new Quarantine(Thread.currentThread(), host -> true).impose();
+    }
+  }
+
+  @Test
+  void anOldUploadInTheTemporaryDirectorySurvives(@TempDir Path uploads) throws Exception {
+    Path upload = Files.writeString(uploads.resolve("photo"), "old");
+    Files.setLastModifiedTime(upload, FileTime.fromMillis(1_000));
+    try (Isolation unused = Isolation.begin()) {
+      Files.delete(upload);
+      assertThat(upload).doesNotExist();
+    }
+    assertThat(upload).hasContent("old");
+  }
+
+  @Test
   void mailIsDroppedOnlyInAScope() throws Exception {
     var sender = new JavaMailSenderImpl();
     sender.setHost(LOOPBACK.getHostAddress());
@@ -270,11 +308,18 @@ class IsolationTest {
         original.execute("create table kept as select 1 as id");
         SimulatedDataSource bean = SimulatedDataSource.of(pool, () -> sandbox);
         sandbox.add(bean);
-        try (Isolation isolation = Isolation.begin();
+        try (var ofStartup = SimulatedDataSource.of(pool).getConnection();
+            var prepared = ofStartup.prepareStatement("delete from kept");
+            var plain = ofStartup.createStatement();
+            Isolation isolation = Isolation.begin();
             Sandbox further = Sandbox.within(null)) {
           further.add(bean);
           assertThat(new JdbcTemplate(bean).update("delete from kept")).isOne();
           assertThat(isolation.takeBlocked()).isEmpty();
+          assertRefused(ofStartup::createStatement);
+          assertRefused(prepared::executeUpdate);
+          assertRefused(() -> plain.execute("delete from kept"));
+          assertThat(sandbox.borrowedDatabase()).isEmpty();
           assertRefused(() -> original.update("delete from kept"));
           assertRefused(
               () -> new JdbcTemplate(new DriverManagerDataSource(url)).update("delete from kept"));

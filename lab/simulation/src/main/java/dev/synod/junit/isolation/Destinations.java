@@ -3,6 +3,8 @@ package dev.synod.junit.isolation;
 import dev.synod.core.api.Internal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +45,18 @@ public final class Destinations {
     DATABASE_SERVERS.addAll(serversOf(url));
     if (disposable) {
       DISPOSABLE_URLS.add(url);
+    }
+  }
+
+  /** Returns whether a host is this machine, or runs a database or container of the tests. */
+  public static boolean isTestHost(InetAddress host) {
+    try {
+      return host.isLoopbackAddress()
+          || NetworkInterface.getByInetAddress(host) != null
+          || Stream.concat(DISPOSABLE_SERVERS.stream(), DATABASE_SERVERS.stream())
+              .anyMatch(server -> resolve(server).contains(host));
+    } catch (SocketException unknown) {
+      return false;
     }
   }
 

@@ -14,6 +14,7 @@ import java.net.UnknownHostException;
 import java.security.CodeSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -26,7 +27,7 @@ final class ExitGuard implements IsolationHooks.Guard {
   private static final StackWalker STACK =
       StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-  /** A build tool receives the results of tests over a socket. */
+  /** A build tool receives the results of tests over a socket, and Surefire runs {@code ps}. */
   private static final Pattern BUILD_TOOLS =
       Pattern.compile("org\\.gradle\\.|org\\.apache\\.maven\\.surefire\\.");
 
@@ -45,7 +46,7 @@ final class ExitGuard implements IsolationHooks.Guard {
    */
   private static final Pattern DATABASE_TOOLS =
       Pattern.compile(
-          "dev\\.synod\\.junit\\.jdbc\\.(?!.*(SimulatedDataSource|ConnectionFilter|Reflection))"
+          "dev\\.synod\\.junit\\.jdbc\\.(?!.*(SimulatedDataSource|ConnectionFilter|DriverCalls))"
               + "|com\\.zaxxer\\.hikari\\.pool\\.PoolBase"
               + "|[\\w.]*Driver\\.(connect|makeConnection)$");
 
@@ -57,7 +58,14 @@ final class ExitGuard implements IsolationHooks.Guard {
   /** Set during Synod's own I/O, which includes the files and look-ups of this guard. */
   final ThreadLocal<Boolean> exempt = ThreadLocal.withInitial(() -> false);
 
+  volatile @Nullable Quarantine quarantine;
+
   private ExitGuard() {}
+
+  @Override
+  public boolean restrictsConnections() {
+    return quarantine != null || isolates();
+  }
 
   @Override
   public boolean isolates() {
@@ -84,6 +92,15 @@ final class ExitGuard implements IsolationHooks.Guard {
     try {
       if (isolates()) {
         return isolate(action, subject);
+      }
+      Quarantine current = quarantine;
+      if (action == Action.CONNECT
+          && current != null
+          && current.excludes(subject)
+          && !isOnStack(DRIVERS)) {
+        return refuse(
+            "a background connection to " + describe(subject) + " after generated requests",
+            ConnectException::new);
       }
       if (!files.isEmpty() && (action == Action.WRITE_FILE || action == Action.CREATE_DIRECTORY)) {
         files.uncover(subject);
@@ -113,10 +130,8 @@ final class ExitGuard implements IsolationHooks.Guard {
               ? address.getHostAddress()
               : null;
       case START_PROCESS -> refuse("the start of a process", IOException::new);
-      case CREATE_STATEMENT ->
-          isOnStack(DATABASE_TOOLS)
-                  || Destinations.isDisposableDatabase(
-                      ((Connection) subject).getMetaData().getURL())
+      case USE_DATABASE ->
+          leadsToDisposableDatabase(subject) || isOnStack(DATABASE_TOOLS)
               ? null
               : refuse("a statement that bypasses the clone of the database", SQLException::new);
       case ENQUEUE ->
@@ -128,11 +143,28 @@ final class ExitGuard implements IsolationHooks.Guard {
     };
   }
 
-  private static boolean mayConnect(Object peer) {
+  private static boolean leadsToDisposableDatabase(Object subject) {
+    try {
+      Connection connection =
+          subject instanceof Statement statement ? statement.getConnection() : (Connection) subject;
+      return Destinations.isDisposableDatabase(connection.getMetaData().getURL());
+    } catch (SQLException | RuntimeException closedOrStillConnecting) {
+      return false;
+    }
+  }
+
+  /**
+   * Only the direct caller counts, because the build tool is at the bottom of each test's stack.
+   */
+  private static boolean isCalledByBuildTool() {
     String caller =
         STACK.walk(frames -> callers(frames).map(StackFrame::getClassName).findFirst()).orElse("");
+    return BUILD_TOOLS.matcher(caller).lookingAt();
+  }
+
+  private static boolean mayConnect(Object peer) {
     return Destinations.isDisposableServer(peer)
-        || BUILD_TOOLS.matcher(caller).lookingAt()
+        || isCalledByBuildTool()
         || (Destinations.isDatabaseServer(peer) && isOnStack(DRIVERS));
   }
 
@@ -159,7 +191,7 @@ final class ExitGuard implements IsolationHooks.Guard {
   /** Reports the action to the open scopes and throws, unless a test tool performs it. */
   private static @Nullable Object refuse(String action, Function<String, Exception> failure)
       throws Exception {
-    if (isOnStack(TEST_TOOLS)) {
+    if (isOnStack(TEST_TOOLS) || isCalledByBuildTool()) {
       return null;
     }
     String place =

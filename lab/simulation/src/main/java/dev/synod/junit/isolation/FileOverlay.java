@@ -4,6 +4,7 @@ import dev.synod.agent.hooks.IsolationHooks.Action;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,6 +27,7 @@ final class FileOverlay {
   private final Path project = canonical(new File(""));
   private final List<Path> writable = new ArrayList<>();
   private final ReentrantLock lock = new ReentrantLock();
+  private final long startMillis = ManagementFactory.getRuntimeMXBean().getStartTime();
   private final Path copies;
 
   /** The files that lead to the overlay, with all below them. One without a copy is deleted. */
@@ -60,7 +62,7 @@ final class FileOverlay {
     if (!isCovered(real)) {
       if (action == Action.READ_FILE
           || (action == Action.CREATE_DIRECTORY && file.exists())
-          || (isWritable(real) && isWritable(entryOf(file)))) {
+          || (isWritable(real) && isWritable(entryOf(file)) && !predatesJvm(real))) {
         return null;
       }
       cover(real, copy);
@@ -109,6 +111,13 @@ final class FileOverlay {
             && path.startsWith(temporary.resolve(temporary.relativize(project).getName(0)));
     return (path.startsWith(temporary) && !inCheckout)
         || writable.stream().anyMatch(path::startsWith);
+  }
+
+  /** Applications also keep uploads in the temporary directory, or among their compiled classes. */
+  private boolean predatesJvm(Path path) {
+    return !path.startsWith(copies)
+        && Files.isRegularFile(path)
+        && path.toFile().lastModified() < startMillis;
   }
 
   /** Returns the directory entry of a file, which differs from the canonical path of a link. */

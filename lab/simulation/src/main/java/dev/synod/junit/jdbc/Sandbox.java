@@ -78,6 +78,7 @@ public final class Sandbox implements AutoCloseable {
   private final @Nullable Sandbox parent;
   private volatile boolean coversSetUp;
   private volatile @Nullable User migrator;
+  private volatile @Nullable String borrowed;
   private final ReentrantLock lock;
   private final Map<Product.Identity, StandIn> databases = new HashMap<>();
   private final IdentityHashMap<DataSource, Route> routes = new IdentityHashMap<>();
@@ -131,6 +132,11 @@ public final class Sandbox implements AutoCloseable {
    */
   public void add(SimulatedDataSource source) {
     redirect(source.target());
+  }
+
+  /** Names a database that is neither cloned nor disposable, and is used because it was empty. */
+  public Optional<String> borrowedDatabase() {
+    return Optional.ofNullable(borrowed);
   }
 
   /** Returns unpooled connections to the clone of a database, or nothing if it has no clone. */
@@ -344,6 +350,9 @@ public final class Sandbox implements AutoCloseable {
       Optional<String> risk = Source.inspect(target, ExistingData::findRisk);
       if (risk.isPresent() && !Disposable.isImplied(login, target)) {
         throw Disposable.refusal(login, reason(failure) + ". " + risk.get());
+      }
+      if (!Disposable.isImplied(login, target)) {
+        borrowed = login.database.name();
       }
       String caveat =
           "whether other clients wrote to the database "

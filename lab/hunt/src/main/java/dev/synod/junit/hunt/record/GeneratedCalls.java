@@ -88,7 +88,8 @@ final class GeneratedCalls {
     MigratedSchema migrations = hunt.migrations();
     State ofTests = application.capture();
     long endMillis = hunt.endOfGeneration();
-    try (Isolation isolation = Isolation.begin()) {
+    Isolation isolation = Isolation.beginWithQuarantine();
+    try {
       // Many tests delete their rows when they end.
       State fullest =
           Stream.concat(Stream.of(ofTests), hunt.recordedStates().stream())
@@ -105,8 +106,12 @@ final class GeneratedCalls {
           .enforce(gaps -> new RequestGenerator(target, writes, this::keep).run(queries))
           .forEach(hunt::add);
     } finally {
-      ThreadContext.EMPTY.bind(context.wiring().context());
-      application.restore(ofTests, ofTests.databases());
+      // The isolation ends last, because a job could otherwise send the generated rows of an
+      // outbox.
+      try (isolation) {
+        ThreadContext.EMPTY.bind(context.wiring().context());
+        application.restore(ofTests, ofTests.databases());
+      }
     }
   }
 

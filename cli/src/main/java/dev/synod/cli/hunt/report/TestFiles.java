@@ -108,7 +108,11 @@ final class TestFiles {
     }
     Set<String> unreached =
         report.reach().unreached().stream().map(Reach.Item::name).collect(Collectors.toSet());
-    write(SKELETON, Skeleton.of(declared, unreached, beside.get()), asked ? chosen : null);
+    boolean hasTestDatabase = report.result().all(Entry.Launched.class).isEmpty();
+    write(
+        SKELETON,
+        Skeleton.of(declared, unreached, beside.get(), hasTestDatabase),
+        asked ? chosen : null);
   }
 
   /** Only the files below the build directory are Synod's own, and are replaced. */

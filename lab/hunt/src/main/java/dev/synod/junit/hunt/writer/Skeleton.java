@@ -40,7 +40,25 @@ public final class Skeleton {
    *     existing test with a database
    */
   public static Alarm.Source of(List<Operation> declared, Set<String> unreached, String beside) {
+    return of(declared, unreached, beside, true);
+  }
+
+  /**
+   * Returns the test.
+   *
+   * @param hasTestDatabase false if the test would otherwise start on the application's own
+   *     database
+   */
+  public static Alarm.Source of(
+      List<Operation> declared, Set<String> unreached, String beside, boolean hasTestDatabase) {
     JavaFile file = new JavaFile(JavaFile.packageOf(beside));
+    if (!hasTestDatabase) {
+      String source = "@" + file.type("org.springframework.test.context.TestPropertySource");
+      Code url = Code.text("spring.datasource.url=${" + StartProperties.DATABASE_URL + "}");
+      file.annotations
+          .comment("Todo: Set this variable to a database for tests, and replace any other server.")
+          .line(Code.call(source, url.after("properties =")));
+    }
     List.of("context", "mvc", "send", "call").forEach(file::reserve);
     List<Operation> wanted =
         declared.stream()

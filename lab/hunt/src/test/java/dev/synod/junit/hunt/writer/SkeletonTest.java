@@ -36,7 +36,7 @@ class SkeletonTest {
               Kind.LISTENER, "Night.paid", PLACE, List.of(new Input(Source.ARGUMENT, "it", "{}"))));
 
   private final String text =
-      Skeleton.of(OPERATIONS, Set.of(), SkeletonTest.class.getName()).text();
+      Skeleton.of(OPERATIONS, Set.of(), SkeletonTest.class.getName(), false).text();
 
   private static Operation endpoint(String name, Input... inputs) {
     return new Operation(Kind.ENDPOINT, name, null, List.of(inputs));
@@ -64,5 +64,10 @@ class SkeletonTest {
     assertThat(compiled.getDeclaredMethods())
         .filteredOn(method -> method.isAnnotationPresent(Test.class))
         .hasSize(1);
+  }
+
+  @Test
+  void withoutADatabaseForTestsItDoesNotStartOnThatOfTheApplication() {
+    assertThat(text).contains("spring.datasource.url=${TEST_DATABASE_URL}");
   }
 }

@@ -117,25 +117,31 @@ public final class HuntCommand implements Callable<Integer>, Completable {
       }
     }
     notes.addAll(launches.notes());
+    launches
+        .omissions()
+        .forEach(each -> notes.add(each.subject() + " was not started: " + each.reason()));
     HuntResult.End end = HuntResult.End.COMPLETE;
     if (interrupt.requested()) {
       end = HuntResult.End.INTERRUPTED;
-    } else if (built.stopped() || Instant.now().isAfter(budget.stop())) {
-      end = HuntResult.End.OUT_OF_TIME;
     } else if (built.failure().isPresent()) {
-      end = HuntResult.End.BUILD_FAILED;
+      end = launches.replacedTests() ? HuntResult.End.WITHOUT_TESTS : HuntResult.End.BUILD_FAILED;
       notes.add("Not all tests have run, because " + built.failure().get().message());
+    } else if (!launches.exitedEarly()
+        && (built.stopped() || Instant.now().isAfter(budget.stop()))) {
+      end = HuntResult.End.OUT_OF_TIME;
     }
     if (launches.notes().isEmpty()) {
       built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
     }
     List<Entry> all = new ArrayList<>(entries);
-    all.addAll(launches.failures());
+    all.addAll(launches.omissions());
     if (end == HuntResult.End.COMPLETE && unfinished == 0) {
       all.addAll(UnrunTests.among(built.springTests(), entries));
     }
+    // Without tests, a JVM that has not exited early is unfinished only because of the budget.
+    int broken = end == HuntResult.End.WITHOUT_TESTS && !launches.exitedEarly() ? 0 : unfinished;
     return new HuntResult(
-        build.project(), build.root(), all, unfinished, end, budget.total(), notes, log);
+        build.project(), build.root(), all, broken, end, budget.total(), notes, log);
   }
 
   /** Returns why the project cannot be run, given that the hunt has started no application. */

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the applications that no test has started, and says what came of it. */
@@ -20,7 +21,7 @@ final class Launches {
   /** With less time, each of many applications would start, and none would get to its trials. */
   private static final Duration LEAST_SHARE = Duration.ofMinutes(2);
 
-  private static final String TOO_LATE = "the hunt ended before it started; raise --budget";
+  private static final String TOO_LATE = "the hunt ended before it started; raise --budget.";
   private static final String ADVICE =
       "Pass the properties or the profile that it needs, as in -- -Dname=value"
           + " -Dspring.profiles.active=dev.";
@@ -30,7 +31,10 @@ final class Launches {
   private final Budget budget;
   private final List<String> notes = new ArrayList<>();
   private final List<Entry.Omitted> failures = new ArrayList<>();
+  private final List<Entry.Omitted> uncompiled = new ArrayList<>();
   private @Nullable Instant endOfTests;
+  private boolean testsReported;
+  private boolean exitedEarly;
 
   Launches(Build build, Watch watch, Budget budget) {
     this.build = build;
@@ -60,14 +64,19 @@ final class Launches {
 
   private List<Application> unstarted() throws IOException {
     List<Entry.Started> started = watch.all(Entry.Started.class);
-    return build.applications().stream()
-        .filter(each -> !started.contains(new Entry.Started(each.name())))
+    List<Application> all = build.applications();
+    // The applications of several modules may have one name.
+    List<String> names = all.stream().map(Application::name).toList();
+    return all.stream()
+        .filter(each ->
+            Collections.frequency(started, new Entry.Started(each.name()))
+                < Collections.frequency(names, each.name()))
         .toList();
   }
 
   /** Starts one application after the other, each with a share of the remaining time. */
   void run() throws IOException {
-    watch.end();
+    testsReported = !watch.end().stream().allMatch(Entry.Finished.class::isInstance);
     if (!watch.isOver()) {
       build.compile(unstarted(), watch);
     }
@@ -77,26 +86,30 @@ final class Launches {
           Collections.max(List.of(endOfShare(left.size()), Instant.now().plus(LEAST_SHARE)));
       Instant deadline = Collections.min(List.of(share, budget.lastTrial()));
       Application next = left.removeFirst();
+      int known = watch.all(Entry.class).size();
       if (watch.isOver()) {
         failures.add(new Entry.Omitted(next.name(), TOO_LATE));
       } else if (build.launch(next, deadline, watch)) {
-        watch.end();
-        describe(next.name());
+        describe(next.name(), watch.end().stream().skip(known).toList());
+      } else {
+        uncompiled.add(new Entry.Omitted(next.name(), "the build has not compiled it."));
       }
     }
   }
 
-  private void describe(String name) {
+  private void describe(String name, List<Entry> ofJvm) {
     Entry.Launched launched =
-        watch.all(Entry.Launched.class).stream()
-            .filter(each -> each.application().equals(name))
-            .reduce((earlier, later) -> later)
+        ofJvm.stream()
+            .filter(Entry.Launched.class::isInstance)
+            .map(Entry.Launched.class::cast)
+            .findFirst()
             .orElse(null);
     if (launched == null) {
       String reason = watch.isOver() ? TOO_LATE : "its JVM exited during the start.";
       failures.add(new Entry.Omitted(name, reason));
       return;
     }
+    exitedEarly |= !watch.isOver() && !ofJvm.contains(new Entry.Finished());
     String details =
         launched.notes().stream().map(note -> " " + note).collect(Collectors.joining());
     if (launched.failure() == null) {
@@ -112,7 +125,22 @@ final class Launches {
     return notes;
   }
 
-  /** Returns the applications that have not started. */
+  /** Whether all applications have started, after a build in which no Spring test ran. */
+  boolean replacedTests() {
+    return !testsReported && !notes.isEmpty() && omissions().isEmpty();
+  }
+
+  /** Whether the JVM of an application has ended before its trials, with time left. */
+  boolean exitedEarly() {
+    return exitedEarly;
+  }
+
+  /** Returns all applications that have not started. */
+  List<Entry.Omitted> omissions() {
+    return Stream.concat(failures.stream(), uncompiled.stream()).toList();
+  }
+
+  /** Returns the applications that have not started for a reason other than the build. */
   List<Entry.Omitted> failures() {
     return failures;
   }

@@ -70,6 +70,26 @@ class HuntCommandTest {
   }
 
   @Test
+  void anApplicationThatWasNotCompiledIsNamedAlthoughItsNamesakeHasStarted(@TempDir Path folder)
+      throws IOException {
+    for (String module : List.of("a", "b")) {
+      Path sources = Files.createDirectories(folder.resolve(module + "/src/main/java"));
+      Files.writeString(sources.resolve("Shop.java"), "@SpringBootApplication class Shop {}");
+    }
+    EntryWriter jvm = new EntryWriter(Files.createDirectory(folder.resolve("entries")));
+    jvm.add(new Entry.Started("Shop"));
+    jvm.add(new Entry.Planned(List.of()));
+    jvm.add(new Entry.Finished());
+    Files.writeString(folder.resolve("settings.gradle"), "");
+    Files.writeString(folder.resolve("gradlew"), "cp entries/* \"${SYNOD_HUNT%/*}/results\"");
+
+    Outcome outcome =
+        Synod.run(Map.of("PATH", "/usr/bin:/bin"), Interrupt.none(), "hunt", folder.toString());
+
+    assertThat(outcome.out()).contains("Shop was not started: the build has not compiled it.");
+  }
+
+  @Test
   void theArgumentsAfterTwoHyphensBelongToTheBuild() {
     assertThat(target("shop", "--budget", "5m", "--", "-Pci", "--tests", "A"))
         .isEqualTo(new HuntOptions.Target(Path.of("shop"), List.of("-Pci", "--tests", "A")));

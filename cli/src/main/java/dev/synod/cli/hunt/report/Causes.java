@@ -53,7 +53,16 @@ final class Causes {
     Set<String> taken = new HashSet<>();
     List<Finding> findings = new ArrayList<>();
     for (List<Sighting> group : groups) {
-      findings.add(new Finding(claim(subjects(group), group.getFirst(), taken), group, null));
+      Sighting first = group.getFirst();
+      Certainty certainty = first.alarm().certainty();
+      List<String> ids =
+          new ArrayList<>(claim(subjects(group), first.rule().key(certainty), taken));
+      // An accepted finding stays accepted when the migrations cast doubt on it.
+      if (certainty == Certainty.QUESTION
+          && group.stream().anyMatch(each -> each.alarm().dependsOnMigrations())) {
+        ids.addAll(claim(subjects(group), first.rule().key(Certainty.FINDING), taken));
+      }
+      findings.add(new Finding(ids, group, null));
     }
     findings.sort(MOST_SERIOUS_FIRST);
     return findings;
@@ -121,13 +130,11 @@ final class Causes {
    * Returns the IDs of a group, each of which belongs to that group alone. They are followed by the
    * IDs with plain names, which the overloads of an operation share.
    */
-  private static List<String> claim(
-      List<List<String>> subjects, Sighting first, Set<String> taken) {
-    String rule = ":" + first.rule().key(first.alarm().certainty());
+  private static List<String> claim(List<List<String>> subjects, String rule, Set<String> taken) {
     List<String> ids = new ArrayList<>();
     List<String> shared = new ArrayList<>();
     for (int number = 1; ids.isEmpty(); number++) {
-      String end = (number == 1 ? "" : "~" + number) + rule;
+      String end = (number == 1 ? "" : "~" + number) + ":" + rule;
       for (List<String> names : number == 1 ? subjects : subjects.subList(0, 1)) {
         String id = idOf(names.stream()) + end;
         if (taken.add(id)) {

@@ -86,6 +86,7 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
   /** Each kind of question or note once, with its doubt. */
   List<String> doubts() {
     return leading(sightings).stream()
+        .sorted(Comparator.comparing(each -> !each.alarm().dependsOnMigrations()))
         .map(each -> (each.alarm().summary() + " " + each.alarm().doubt()).strip())
         .distinct()
         .toList();
@@ -126,6 +127,10 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
   boolean restsOnGeneratedRequests() {
     return leading(sightings).stream()
         .allMatch(each -> each.trial().tests().stream().anyMatch(Trial::isGenerated));
+  }
+
+  boolean dependsOnMigrations() {
+    return leading(sightings).stream().anyMatch(each -> each.alarm().dependsOnMigrations());
   }
 
   boolean needsTwoInstances() {

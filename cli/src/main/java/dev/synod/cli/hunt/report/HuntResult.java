@@ -8,9 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * All that is known when the build of a hunt has ended.
@@ -37,7 +40,9 @@ public record HuntResult(
     OUT_OF_TIME,
     INTERRUPTED,
     /** It failed after some tests had run. One of the notes says why. */
-    BUILD_FAILED
+    BUILD_FAILED,
+    /** It failed before any Spring test, but the hunt has started all applications itself. */
+    WITHOUT_TESTS
   }
 
   public HuntResult {
@@ -52,7 +57,7 @@ public record HuntResult(
   /** Whether the build stopped for another reason than the budget, which the user has chosen. */
   boolean isAborted() {
     return switch (end) {
-      case COMPLETE -> unfinished > 0;
+      case COMPLETE, WITHOUT_TESTS -> unfinished > 0;
       case OUT_OF_TIME -> false;
       case INTERRUPTED, BUILD_FAILED -> true;
     };
@@ -63,7 +68,7 @@ public record HuntResult(
     return switch (end) {
       case INTERRUPTED -> "the hunt was interrupted";
       case BUILD_FAILED -> "the build failed";
-      case COMPLETE, OUT_OF_TIME ->
+      case COMPLETE, OUT_OF_TIME, WITHOUT_TESTS ->
           isAborted()
               ? "a JVM of the tests exited early"
               : "the budget of " + Formatting.duration((double) budget.toSeconds()) + " ended";
@@ -93,6 +98,20 @@ public record HuntResult(
         .flatMap(each -> each.operations().stream())
         .forEach(each -> byName.putIfAbsent(each.name(), each));
     return List.copyOf(byName.values());
+  }
+
+  /** Returns the names that several classes declare, as two applications of one build can. */
+  List<String> ambiguousOperations() {
+    Map<String, Set<String>> types = new TreeMap<>();
+    for (Entry.Declared declared : all(Entry.Declared.class)) {
+      for (Operation each : declared.operations()) {
+        if (each.place() != null) {
+          types.computeIfAbsent(each.name(), key -> new HashSet<>()).add(each.place().type());
+        }
+      }
+    }
+    types.values().removeIf(each -> each.size() == 1);
+    return List.copyOf(types.keySet());
   }
 
   /** Returns the class of a test such as {@code shop.ShopTest#buysAHat}. */

@@ -324,6 +324,9 @@ record Reach(
     }
 
     private static String whyNotCalled(HuntResult result) {
+      if (result.end() == HuntResult.End.WITHOUT_TESTS) {
+        return "the tests did not run";
+      }
       if (result.end() != HuntResult.End.COMPLETE || result.isAborted()) {
         return "no test called it before " + result.whyCutShort();
       }
@@ -371,12 +374,13 @@ record Reach(
       if (kind == Kind.LISTENER) {
         return throughPublishers(item);
       }
+      String ofTests = item.state() == State.NOT_CALLED ? "" : ", and " + item.reason();
       return result.all(Entry.NotGenerated.class).stream()
           .filter(each -> List.of(name, Operation.plainName(name)).contains(each.operation()))
           .map(each -> Credentials.masked(each.reason()))
           .findFirst()
           .or(() -> missed ? Optional.of("generated requests changed no row") : Optional.empty())
-          .map(reason -> new Item(kind, name, item.state(), reason + ", and " + item.reason()))
+          .map(reason -> new Item(kind, name, item.state(), reason + ofTests))
           .orElse(item);
     }
 

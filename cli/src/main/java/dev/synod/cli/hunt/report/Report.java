@@ -1,5 +1,6 @@
 package dev.synod.cli.hunt.report;
 
+import dev.synod.cli.terminal.Credentials;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.design.architecture.Formatting;
 import dev.synod.engines.store.Location;
@@ -71,6 +72,17 @@ record Report(
         && result.entries().stream().allMatch(Entry.Finished.class::isInstance)) {
       notes.add("No Spring context has started. The build's output is in " + result.log() + ".");
     }
+    if (!result.ambiguousOperations().isEmpty()) {
+      notes.add(
+          ("Several applications or profiles declare %s. Each name counts as reached if any of them"
+                  + " was tried, so hunt each module or profile on its own.")
+              .formatted(Formatting.list(result.ambiguousOperations())));
+    }
+    result.all(Entry.Omitted.class).stream()
+        .filter(each -> each.subject().equals(Entry.Omitted.GENERATION))
+        .map(each -> Credentials.masked(each.reason()).replaceFirst("\\.$", ""))
+        .distinct()
+        .forEach(reason -> notes.add("Generated requests are missing: " + reason + "."));
     notes.addAll(result.notes());
     notes.addAll(accepted.notes());
     return notes;
@@ -170,6 +182,18 @@ record Report(
     if (finding.restsOnGeneratedRequests()) {
       conditions.add("It was found with generated requests.");
     }
+    conditions.addAll(reservations(finding));
+    return conditions;
+  }
+
+  /** Returns the conditions that production may not meet, which even a short report shows. */
+  List<String> reservations(Finding finding) {
+    List<String> conditions = new ArrayList<>();
+    if (finding.restsOnGeneratedRequests()
+        && result.all(Entry.InventedResponse.class).stream()
+            .anyMatch(each -> finding.example().operations().contains(each.operation()))) {
+      conditions.add("Synod invented the response of another system, which may prevent this.");
+    }
     if (finding.needsTwoInstances()) {
       conditions.add("It occurred only with two instances of the application.");
     }
@@ -232,6 +256,12 @@ record Report(
         !reach.generated().isEmpty()
             && reach.reached(Operation.Kind.ENDPOINT) * 2
                 >= reach.of(Operation.Kind.ENDPOINT).size();
+    if (!replaced && result.end() == HuntResult.End.WITHOUT_TESTS) {
+      return Optional.of("the build failed, and most endpoints were not reached");
+    }
+    if (open(Certainty.QUESTION).stream().anyMatch(Finding::dependsOnMigrations)) {
+      return Optional.of("a question is a fault unless a constraint of the migrations prevents it");
+    }
     if (!replaced && failed * 2 > tests.size() && reach.unreached().size() > reached) {
       return Optional.of("most tests failed, and most operations were not reached");
     }
@@ -242,6 +272,7 @@ record Report(
     return whyUnknown().isEmpty()
         && result.end() == HuntResult.End.COMPLETE
         && gaps.isEmpty()
+        && result.ambiguousOperations().isEmpty()
         && reach.strayWrites().isEmpty()
         && reach.unreached().isEmpty();
   }

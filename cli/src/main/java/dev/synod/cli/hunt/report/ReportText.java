@@ -44,6 +44,7 @@ final class ReportText {
           } else {
             printName(each);
             say("    ", Words.shortened(each.message(), ONE_LINE));
+            report.reservations(each).forEach(text -> say("    ", text));
             say("    Fix: ", Words.shortened(each.fix(), ONE_LINE));
           }
         });
@@ -186,7 +187,8 @@ final class ReportText {
   }
 
   private void printEvidence(Finding finding, boolean inFull) {
-    report.conditions(finding).forEach(each -> say("    ", each));
+    (inFull ? report.conditions(finding) : report.reservations(finding))
+        .forEach(each -> say("    ", each));
     terminal.paragraphs(
         "    Differs: ",
         (inFull ? finding.differences() : first(finding.differences()))

@@ -313,6 +313,7 @@ class ReportTest {
     "OUT_OF_TIME, 1, 0, 3, 'No findings, but the hunt is incomplete.'",
     "COMPLETE, 1, 3, 3, 'unknown, because a JVM of the tests exited early.'",
     "BUILD_FAILED, 0, 3, 3, 'unknown, because the build failed.'",
+    "WITHOUT_TESTS, 0, 3, 3, 'the build failed, and most endpoints were not reached.'",
     "INTERRUPTED, 1, 3, 3, 'unknown, because the hunt was interrupted.'"
   })
   void onlyTheBudgetMayCutAPassingHuntShort(
@@ -326,6 +327,57 @@ class ReportTest {
         .contains("The build says this.", "hunt.log");
     assertThat(report().status()).isEqualTo(status);
     assertThat(report("--strict").status()).isEqualTo(strict);
+  }
+
+  @Test
+  void aFaultThatOnlyAnUnknownConstraintCouldPreventPassesOnlyIfAccepted() throws Exception {
+    addWithdrawal(
+        new Alarm(
+            Certainty.QUESTION,
+            Symptom.ROWS,
+            "",
+            "",
+            List.of(BALANCE),
+            "",
+            null,
+            List.of(),
+            null,
+            List.of(),
+            true));
+    assertThat(report().status()).isEqualTo(3);
+
+    for (String id : List.of(ID, ID + "-question")) {
+      write(Settings.FILE, "accept: [{finding: '" + id + "', reason: rare}]");
+      assertThat(report("--strict").status()).isZero();
+    }
+  }
+
+  @Test
+  void aRouteOfTwoApplicationsLeavesTheHuntIncomplete() throws Exception {
+    addWithdrawal();
+    for (String type : List.of("bank.Api", "shop.Api")) {
+      assertThat(report("--strict").status()).isZero();
+      Place place = new Place(type, "withdraw", "", 0);
+      add(
+          new Entry.Declared(
+              List.of(new Operation(Operation.Kind.ENDPOINT, WITHDRAW, place, List.of()))));
+    }
+
+    assertThat(report("--strict").status()).isEqualTo(3);
+    assertThat(report().out()).contains("Several applications or profiles declare " + WITHDRAW);
+  }
+
+  @Test
+  void theShortReportNamesAFailedGenerationAndInventedResponses() throws Exception {
+    addWithdrawal(lostUpdate());
+    List<String> generated = List.of("bank.Start#" + Trial.GENERATED);
+    add(tried(new Trial(Trial.Kind.RACE, List.of(RENAME, RENAME), 1, generated), lostUpdate()));
+    add(new Entry.InventedResponse(RENAME), new Entry.InventedResponse(WITHDRAW));
+    add(new Entry.Omitted(Entry.Omitted.GENERATION, "they ended early"));
+
+    assertThat(report().out())
+        .containsOnlyOnce("Synod invented")
+        .containsSubsequence("[generated]", "Synod invented", "are missing: they ended early.");
   }
 
   @Test
@@ -439,7 +491,8 @@ class ReportTest {
             LOST_UPDATE,
             List.of(at("withdraw", 18)),
             null,
-            steps));
+            steps,
+            false));
     for (int i = 0; i < 30; i++) {
       add(
           endpoints("POST /" + i),
@@ -467,7 +520,10 @@ class ReportTest {
     add(new Entry.Called(Operation.Kind.ENDPOINT, DEPOSIT, Use.READ, generated));
     assertThat(report().status()).isZero();
     assertThat(report().out())
-        .contains("1 of 2 write endpoints", "generated requests changed no row");
+        .contains("1 of 2 write endpoints", "generated requests changed no row: " + DEPOSIT);
+    end = End.WITHOUT_TESTS;
+    assertThat(report().status()).isZero();
+    assertThat(report("--strict").status()).isEqualTo(3);
 
     add(tried(pair, lostUpdate()), new Entry.NotGenerated(DEPOSIT, "they got status 403"));
     for (String format : List.of("text", "json", "sarif", "markdown")) {

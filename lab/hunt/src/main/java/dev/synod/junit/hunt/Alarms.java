@@ -65,7 +65,8 @@ final class Alarms {
         account.rows().stream()
             .map(row ->
                 new Alarm.Step(row.thread(), redaction.text(row.text()), row.place(), row.marked()))
-            .toList());
+            .toList(),
+        deviation.isViolation() && script.doubt().isEmpty() && !doubt.isEmpty());
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.Schema;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.State;
+import dev.synod.junit.spring.http.RecordedExchange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -106,6 +107,9 @@ public final class Hunt {
       if (Trial.isGenerated(recorded.test())) {
         campaign.generated().add(name);
       }
+    }
+    if (recorded.partners().exchanges().stream().anyMatch(RecordedExchange::isInvented)) {
+      add(new Entry.InventedResponse(name));
     }
     arrived.add(recorded);
   }

@@ -71,7 +71,8 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
         .map(each ->
             "the real response to "
                 + each.route().pattern()
-                + ", which no test has recorded; the trial invented 200 with {}")
+                + ", which no test has recorded; the trial invented 200 with "
+                + each.responseBody())
         .toList();
   }
 

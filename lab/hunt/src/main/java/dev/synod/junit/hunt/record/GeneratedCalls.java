@@ -17,6 +17,7 @@ import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.State;
 import dev.synod.junit.spring.ThreadContext;
+import dev.synod.junit.spring.http.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ import org.springframework.web.context.WebApplicationContext;
  */
 final class GeneratedCalls {
 
-  private static final String SUBJECT = "generated requests";
+  private static final String SUBJECT = Entry.Omitted.GENERATION;
 
   /** In real time. An endpoint that streams events never completes its response. */
   private static final Duration ASYNC_TIMEOUT = Duration.ofSeconds(2);
@@ -157,6 +158,9 @@ final class GeneratedCalls {
             .filter(each -> each.call() instanceof EndpointCall)
             .findFirst()
             .orElse(null);
+    if (recorded != null) {
+      Traffic.adaptInventedResponse(recorded.partners().exchanges(), exchange.failure());
+    }
     return new Response(exchange, recorded, isolation.takeBlocked());
   }
 

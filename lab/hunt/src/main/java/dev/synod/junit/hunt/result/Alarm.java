@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     anomaly, that of all requests
  * @param test null if a test would pass, as it does in spite of a doubt
  * @param steps the rows of the trace; empty if the trace is no table
+ * @param dependsOnMigrations whether it is a question only because the trial may lack a constraint
  */
 @Internal
 public record Alarm(
@@ -28,7 +29,8 @@ public record Alarm(
     @Nullable Anomaly anomaly,
     List<Place> places,
     @Nullable Test test,
-    List<Step> steps)
+    List<Step> steps,
+    boolean dependsOnMigrations)
     implements Serializable {
 
   /** How sure the hunt is that this is a fault. Only a finding fails the command. */
@@ -104,7 +106,9 @@ public record Alarm(
       @Nullable Anomaly anomaly,
       List<Place> places,
       @Nullable Test test) {
-    this(certainty, symptom, summary, doubt, changes, trace, anomaly, places, test, List.of());
+    this(
+        certainty, symptom, summary, doubt, changes, trace, anomaly, places, test, List.of(),
+        false);
   }
 
   /** Copies the lists. */

@@ -33,6 +33,9 @@ public sealed interface Entry extends Serializable {
    */
   record NotGenerated(String operation, String reason) implements Entry {}
 
+  /** A generated request to an endpoint has called another system, and got an invented response. */
+  record InventedResponse(String operation) implements Entry {}
+
   /** An operation has published an application event, for which a listener has run. */
   record Notified(String listener, String operation) implements Entry {}
 
@@ -88,7 +91,8 @@ public sealed interface Entry extends Serializable {
   record Migrated(int constraints, List<String> failures) implements Entry {}
 
   /**
-   * The application has code whose effects a trial can neither simulate nor undo.
+   * The application has code whose effects a trial can neither simulate nor undo. No hunt writes
+   * this entry any longer; it remains because it was released.
    *
    * @param classes the simple names of those that contain it
    */
@@ -137,7 +141,11 @@ public sealed interface Entry extends Serializable {
    *
    * @param subject the name of an operation, or of a test class
    */
-  record Omitted(String subject, String reason) implements Entry {}
+  record Omitted(String subject, String reason) implements Entry {
+
+    /** The subject if the generation of requests was declined, or has failed. */
+    public static final String GENERATION = "generated requests";
+  }
 
   /** The tests of a class were not run, as when they would have used the real database. */
   record NotRun(String testClass, String reason) implements Entry {}

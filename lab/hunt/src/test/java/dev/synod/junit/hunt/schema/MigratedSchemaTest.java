@@ -233,5 +233,6 @@ class MigratedSchemaTest {
     assertThat(hunted.races("register", QUESTION).getFirst().doubt())
         .contains("V2__placeholder.sql")
         .doesNotContain("V1");
+    assertThat(hunted.races("register", QUESTION).getFirst().dependsOnMigrations()).isTrue();
   }
 }

@@ -43,7 +43,7 @@ final class Replay {
         .orElseThrow(() -> new ConnectException("no recorded response to " + request.route()));
   }
 
-  /** Responds to an isolated real thread as to a test, or else with an empty JSON object. */
+  /** Responds to an isolated real thread as to a test, or else with empty JSON. */
   static Exchange.Response standIn(Exchange.Request request) {
     var invented =
         Map.of(
@@ -51,10 +51,11 @@ final class Replay {
             List.of("application/json"),
             RecordedExchange.INVENTED,
             List.of("true"));
+    String body = Traffic.inventedBody(request.route());
     RecordedExchange exchange =
         closestOfAnyTest(request)
             .filter(RecordedExchange::wasAnswered)
-            .orElse(new RecordedExchange(request.method(), request.uri(), "", 200, invented, "{}"));
+            .orElse(new RecordedExchange(request.method(), request.uri(), "", 200, invented, body));
     Exchange.Response response = respond(exchange, request);
     TappedCall call = new TappedCall(request.method(), request.uri());
     call.request().append(request.body());

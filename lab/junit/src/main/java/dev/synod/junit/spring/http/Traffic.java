@@ -2,16 +2,21 @@ package dev.synod.junit.spring.http;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.isolation.Scope;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.remote.ActiveRun;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * The outgoing HTTP calls of the ordinary tests in a hunt. There is one record for the JVM, because
@@ -25,6 +30,7 @@ public final class Traffic {
   private static final Lock LOCK = new ReentrantLock();
   private static final List<List<TappedCall>> RECORDINGS = new ArrayList<>();
   private static final Map<String, TappedCall> LATEST = new LinkedHashMap<>();
+  private static final Set<String> LIST_ROUTES = ConcurrentHashMap.newKeySet();
   static final List<WebServer> OWN_SERVERS = new CopyOnWriteArrayList<>();
 
   private Traffic() {}
@@ -60,6 +66,26 @@ public final class Traffic {
   /** Whether a real thread's request must not be sent, because the JVM is isolated. */
   static boolean needsStandIn(URI uri) {
     return Scope.isAnyOpen() && OWN_SERVERS.stream().noneMatch(server -> server.listensAt(uri));
+  }
+
+  /**
+   * Invents a list for the route of the last of these calls from now on, if Jackson has failed
+   * because it expected one. A request does not tell which type its client expects.
+   */
+  public static void adaptInventedResponse(
+      List<RecordedExchange> calls, @Nullable Throwable failure) {
+    Throwable cause = failure == null ? null : NestedExceptionUtils.getMostSpecificCause(failure);
+    if (cause != null
+        && !calls.isEmpty()
+        && cause.getClass().getSimpleName().equals("MismatchedInputException")
+        && Members.call(cause, "getTargetType") instanceof Class<?> type
+        && (type.isArray() || Iterable.class.isAssignableFrom(type))) {
+      LIST_ROUTES.add(calls.getLast().route().pattern());
+    }
+  }
+
+  static String inventedBody(Route route) {
+    return LIST_ROUTES.contains(route.pattern()) ? "[]" : "{}";
   }
 
   static void add(TappedCall call) {

@@ -3,6 +3,7 @@ package dev.synod.junit.spring.calls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.springframework.test.web.client.response.MockRestResponseCreators.withServerError;
 import static org.springframework.test.web.client.response.MockRestResponseCreators.withSuccess;
 
@@ -184,6 +185,20 @@ class RecordedHttpTest {
 
     charge.call();
     assertThat(RECEIVED).hasValue(before + 1);
+  }
+
+  @Test
+  @SuppressWarnings("try") // A scope has its effect without being used.
+  void aClientThatExpectsAListGetsOneAtItsNextCall() {
+    Supplier<List<?>> rates = () -> clients.template.getForObject(bank + "/tariffs", List.class);
+    try (Isolation unused = Isolation.begin()) {
+      Supplier<List<RecordedExchange>> recording = Traffic.record();
+      Throwable failure = catchThrowable(rates::get);
+      Traffic.adaptInventedResponse(recording.get(), failure);
+
+      assertThat(rates.get()).isEmpty();
+      assertThat(clients.template.getForObject(bank + "/tariff", String.class)).isEqualTo("{}");
+    }
   }
 
   @Test

@@ -650,7 +650,8 @@ class ReportTest {
     assertThat(report().out()).contains("The skeleton of a sequential test is in");
     assertThat(project.resolve("target/synod/tests/bank/AllOperationsTest.java"))
         .content()
-        .containsSubsequence("which no other test reaches", "post(\"/wallets\")", "/withdraw");
+        .containsSubsequence("post(\"/wallets\")")
+        .doesNotContain("/withdraw");
 
     String destination = "service/src/it/java/bank/AllOperationsTest.java";
     write(destination, "completed");

@@ -2,13 +2,16 @@ package dev.synod.junit.hunt;
 
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.EntryWriter;
+import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.spring.SimulatedApplication;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /** What the hunts of all contexts in one JVM share: the settings, the budget and the results. */
 final class Campaign {
@@ -18,7 +21,10 @@ final class Campaign {
   private static final String IGNORE = "synod.hunt.ignore";
   private static final String GENERATE = "synod.hunt.generate";
 
-  /** A further context helps if the first has mocks, but repeats most of the search. */
+  /**
+   * A further context with the same endpoints helps if the first has mocks, but repeats most of the
+   * search.
+   */
   private static final int MAX_GENERATING_CONTEXTS = 3;
 
   private final String directory = System.getProperty(SimulatedApplication.PROPERTY);
@@ -36,6 +42,8 @@ final class Campaign {
 
   private final Set<String> generated = ConcurrentHashMap.newKeySet();
   private final Set<Object> generatingContexts = ConcurrentHashMap.newKeySet();
+  private final Set<String> logTables = new ConcurrentSkipListSet<>();
+  private final Set<String> searched = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hooked = new AtomicBoolean();
 
   /** Whether this JVM has since been given the directory of another hunt. */
@@ -75,8 +83,18 @@ final class Campaign {
     return instances;
   }
 
-  List<String> ignored() {
-    return ignored;
+  /** Returns the tables and columns that a trial does not compare. */
+  List<String> ignored(Trial trial) {
+    return Stream.concat(ignored.stream(), logsIn(trial).stream()).toList();
+  }
+
+  /** Returns the tables that only log attempts, if the trial leaves them out. */
+  Set<String> logsIn(Trial trial) {
+    return trial.hasGeneratedCalls() ? logTables : Set.of();
+  }
+
+  void addLogs(Set<String> tables) {
+    logTables.addAll(tables);
   }
 
   Redaction redaction() {
@@ -96,7 +114,7 @@ final class Campaign {
   boolean beginsGeneration(Object configuration, List<String> endpoints) {
     return Boolean.parseBoolean(System.getProperty(GENERATE, "true"))
         && !generated.containsAll(endpoints)
-        && generatingContexts.size() < MAX_GENERATING_CONTEXTS
+        && (searched.addAll(endpoints) || generatingContexts.size() < MAX_GENERATING_CONTEXTS)
         && generatingContexts.add(configuration);
   }
 }

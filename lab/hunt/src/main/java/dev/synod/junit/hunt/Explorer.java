@@ -197,7 +197,7 @@ final class Explorer {
     if (!premises.hold(script)) {
       return premises.refusal(script).<Attempt>map(Unfit::new).orElseGet(Late::new);
     }
-    Performance performance = new Performance(script, context, campaign.ignored());
+    Performance performance = new Performance(script, context, campaign.ignored(script.trial()));
     Simulation simulation =
         Simulation.seeds(script.seeds())
             .withFaultLimit(1)
@@ -253,13 +253,16 @@ final class Explorer {
     }
     List<String> skipped =
         Objects.requireNonNull(passed.compared()).excluded().stream()
-            .filter(name -> !campaign.ignored().contains(name))
+            .filter(name -> !campaign.ignored(script.trial()).contains(name))
             .map(name -> name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT))
             .distinct()
             .toList();
     // One sentence for each name lets the report count the trials that share it.
     skipped.forEach(
         name -> caveats.add(name + ", whose name suggests a timestamp or other bookkeeping"));
+    campaign
+        .logsIn(script.trial())
+        .forEach(table -> caveats.add("the table " + table + ", which also logs refused requests"));
     if (script.trial().tests().size() > 1) {
       caveats.add(
           "whether two calls from different tests used the same rows; to be sure, make both in one"
@@ -273,6 +276,6 @@ final class Explorer {
         script,
         context,
         stage,
-        new Reproduction.Terms(campaign.ignored(), campaign.redaction().secrets()));
+        new Reproduction.Terms(campaign.ignored(script.trial()), campaign.redaction().secrets()));
   }
 }

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +138,12 @@ public final class Hunt {
 
   /** Returns the time in epoch milliseconds at which the generation must leave room for trials. */
   public long endOfGeneration() {
-    return campaign.endOfShare(PARTS_AT_THE_END);
+    return campaign.endOfShare(2);
+  }
+
+  /** Leaves tables that log attempts out of the trials of generated requests. */
+  public void ignoreLogs(Set<String> tables) {
+    campaign.addLogs(tables);
   }
 
   /** Returns the states before the calls that have no trials yet. */

@@ -82,7 +82,8 @@ final class Premises {
     Map<Premise, Reply> replies = new HashMap<>();
     List<Stage.Body> bodies = new ArrayList<>();
     probes.forEach((premise, probe) -> {
-      Performance performance = new Performance(probe.script(), context, campaign.ignored());
+      Performance performance =
+          new Performance(probe.script(), context, campaign.ignored(probe.script().trial()));
       bodies.add((run, instances) ->
           replies.put(
               premise, performance.inSequence(probe.calls(), run, instances.get(instance))));

@@ -147,7 +147,9 @@ final class EntityRows {
     Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(field.getType());
     if (constraints.has("(Many|One)ToOne")) {
       boolean inverse = constraints.text("OneToOne", "mappedBy").isPresent();
-      return inverse || unfinished.contains(type) ? null : parent(type);
+      return inverse || unfinished.contains(type)
+          ? null
+          : parent(field, constraints.has("ManyToOne"));
     } else if (type.isAnnotationPresent(Embeddable.class)) {
       return type.isRecord() ? null : create(type);
     } else if (field.getName().startsWith("deleted") && type != Boolean.class) {
@@ -166,8 +168,16 @@ final class EntityRows {
         .orElse(null);
   }
 
-  private Object parent(Class<?> type) {
+  /** Returns the target of a relation. That of a one-to-one relation must not be in use. */
+  private Object parent(Field relation, boolean shared) {
+    Class<?> type = relation.getType();
     String query = "select e from " + entities.getMetamodel().entity(type).getName() + " e";
+    if (!shared) {
+      String owner = entities.getMetamodel().entity(relation.getDeclaringClass()).getName();
+      query +=
+          " where not exists (select o from %s o where o.%s = e)"
+              .formatted(owner, relation.getName());
+    }
     List<?> stored = entities.createQuery(query, type).setMaxResults(1).getResultList();
     if (!stored.isEmpty()) {
       return stored.getFirst();

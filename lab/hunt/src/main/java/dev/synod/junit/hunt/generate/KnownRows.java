@@ -52,7 +52,7 @@ final class KnownRows {
   /** The order in which the rows have appeared, which random keys do not show. */
   private final Map<List<String>, Integer> ages = new HashMap<>();
 
-  private final Map<List<String>, Optional<Referent>> referents = new HashMap<>();
+  private final Map<List<String>, List<Referent>> referents = new HashMap<>();
 
   /** Replaces the rows with those of the present state. */
   void update(List<Dump> databases) {
@@ -137,13 +137,20 @@ final class KnownRows {
    * @param nouns the names of the enclosing objects and path segments, the nearest first
    */
   Optional<Referent> referent(String field, List<String> nouns) {
-    return referents.computeIfAbsent(
-        Stream.concat(Stream.of(field), nouns.stream()).toList(),
-        unused ->
-            tables.values().stream()
-                .flatMap(table -> referentsIn(table, stems(field), nouns).stream())
-                .filter(each -> each.score() > 0)
-                .max(Comparator.comparingInt(Referent::score)));
+    List<Referent> ranked =
+        referents.computeIfAbsent(
+            Stream.concat(Stream.of(field), nouns.stream()).toList(),
+            unused ->
+                tables.values().stream()
+                    .flatMap(table -> referentsIn(table, stems(field), nouns).stream())
+                    .filter(each -> each.score() > 0)
+                    .sorted(Comparator.comparingInt(each -> -each.score()))
+                    .toList());
+    // A column of an empty table, unless it is the key, probably receives a copy of another column.
+    return ranked.stream()
+        .filter(each ->
+            !of(each.table()).isEmpty() || keyOf(each.table()).equals(Optional.of(each.column())))
+        .findFirst();
   }
 
   private List<Referent> referentsIn(Dump.Table table, String field, List<String> nouns) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -53,10 +54,14 @@ final class LiveApplication {
     }
   }
 
+  private static final int WRITERS_OF_A_LOG = 2;
+
   private final RequestGenerator.Target target;
   private final SimulatedApplication application;
   private final KnownRows rows = new KnownRows();
   private final Map<Route, List<String>> words = new HashMap<>();
+  private final Map<String, Set<Route>> refusedWriters = new HashMap<>();
+  private final Set<String> readTables = new HashSet<>();
   private State state;
   private boolean written;
   private int serial;
@@ -96,8 +101,14 @@ final class LiveApplication {
     undo();
     HttpContent content = RequestEncoding.content(route, draft.inputs(), client);
     Response response = target.sender().apply(content, client.visit());
+    if (!route.method().equals("GET")) {
+      response.reads().stream()
+          .filter(it -> !response.writes().contains(it))
+          .forEach(readTables::add);
+    }
     Set<String> inserted = new TreeSet<>();
     Set<String> updated = new TreeSet<>(response.writes());
+    updated.removeAll(logTables());
     if (!updated.isEmpty()) {
       // A written name that is no table, such as a key of Redis, counts as changed.
       Map<String, Dump.Table> before = tablesOf(state);
@@ -113,7 +124,28 @@ final class LiveApplication {
           });
       written = !inserted.isEmpty() || !updated.isEmpty();
     }
+    if (response.reply().refused()) {
+      inserted.forEach(
+          table -> refusedWriters.computeIfAbsent(table, it -> new HashSet<>()).add(route));
+    }
     return new Attempt(route, choices, client, draft, response, inserted, updated);
+  }
+
+  /**
+   * Returns the tables into which the refused requests of several endpoints have inserted rows, and
+   * on which no write depends.
+   */
+  Set<String> logTables() {
+    return refusedWriters.entrySet().stream()
+        .filter(each ->
+            each.getValue().size() >= WRITERS_OF_A_LOG && !readTables.contains(each.getKey()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  boolean refersToEmptyTable(Route route) {
+    return new RequestDraft(route, Choices.FIRST, valuesFor(route), rows, Client.ANONYMOUS)
+        .refersToEmptyTable();
   }
 
   /** Sends the same values as another client. */

@@ -85,6 +85,7 @@ final class RequestDraft {
   private final Map<String, Row> named = new LinkedHashMap<>();
 
   private int optionalFields;
+  private boolean refersToEmptyTable;
 
   RequestDraft(Route route, Choices choices, ScalarValues values, KnownRows rows, Client client) {
     this.route = route;
@@ -117,6 +118,10 @@ final class RequestDraft {
   boolean namesTwoRowsOfATable() {
     Set<Row> distinct = new HashSet<>(named.values());
     return distinct.stream().map(Row::table).distinct().count() < distinct.size();
+  }
+
+  boolean refersToEmptyTable() {
+    return refersToEmptyTable;
   }
 
   private int decide(String name, String field, int options, Subject subject) {
@@ -229,6 +234,11 @@ final class RequestDraft {
                 || position.source() == Source.PATH
                 || property.shape() instanceof Shape.Struct
                 || (type == String.class && decide(Choices.STORED, "", 2, Subject.REQUEST) == 1));
+    refersToEmptyTable |=
+        identifies
+            && stored.isEmpty()
+            && (position.source() == Source.PATH || !isOwnId(property))
+            && rows.referent(name, position.nouns()).isPresent();
     List<Option> options = new ArrayList<>(refers ? stored : fresh.stream().limit(2).toList());
     options.addAll(refers ? fresh.stream().limit(1).toList() : stored);
     if (position.source() != Source.PATH && !isOwnId(property)) {
@@ -269,6 +279,17 @@ final class RequestDraft {
                     ? rows.referent("id", position.nouns())
                     : Optional.empty());
     List<Option> options = new ArrayList<>();
+    Row account = client.account();
+    add(
+        options,
+        Optional.ofNullable(client.received().get(field)).filter(unused -> !identifies),
+        null,
+        type);
+    if (account != null
+        && route.mentions(Logins.LOGIN)
+        && referent.filter(each -> each.table().equals(account.table())).isEmpty()) {
+      addTexts(options, account, type);
+    }
     if (referent.isPresent()) {
       List<Row> preferred = preferredRows(referent.get(), field, position);
       preferred.forEach(row -> add(options, row.at(referent.get().column()), row, type));
@@ -277,11 +298,7 @@ final class RequestDraft {
         preferred.stream().limit(1).forEach(row -> addTexts(options, row, type));
       }
     }
-    add(options, Optional.ofNullable(client.received().get(field)), null, type);
-    Row account = client.account();
-    if (referent.isEmpty() && account != null && route.mentions(Logins.LOGIN)) {
-      addTexts(options, account, type);
-    }
+
     return options;
   }
 

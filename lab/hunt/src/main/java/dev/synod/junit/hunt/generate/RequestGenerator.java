@@ -52,6 +52,13 @@ public final class RequestGenerator {
       BiFunction<HttpContent, Visit, Response> sender,
       BooleanSupplier isOutOfTime) {}
 
+  /**
+   * What the generator has learned besides the requests.
+   *
+   * @param logTables the tables that record attempts, whose rows differ in any race
+   */
+  public record Result(List<Entry.NotGenerated> unreached, Set<String> logTables) {}
+
   private static final System.Logger LOG = System.getLogger(RequestGenerator.class.getName());
   private static final boolean HAS_JPA = ClassUtils.isPresent("jakarta.persistence.Entity", null);
 
@@ -89,11 +96,11 @@ public final class RequestGenerator {
   }
 
   /**
-   * Generates the requests, and returns the endpoints that none has reached.
+   * Generates the requests.
    *
    * @param queries the other routes, which are tried briefly because a GET may count its views
    */
-  public List<Entry.NotGenerated> run(List<Route> queries) {
+  public Result run(List<Route> queries) {
     do {
       logins.logInNewAccounts();
     } while (round(SHORT_SEARCH)
@@ -101,12 +108,27 @@ public final class RequestGenerator {
         || roundAfterPredecessors()
         || fillEmptyTable());
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
+    repeatOnAllRows();
     for (Route query : queries) {
       if (!application.isOutOfTime()) {
         add(search(query).find(Choices.FIRST, 2, each -> each.response().reply().succeeded()));
       }
     }
-    return missing;
+    return new Result(missing, application.logTables());
+  }
+
+  /**
+   * A request may write further tables once they have rows, as when it deletes a post's comments.
+   */
+  private void repeatOnAllRows() {
+    for (Attempt first : successes) {
+      if (!application.isOutOfTime()) {
+        Attempt again = search(first.route()).find(first.choices(), 1, Attempt::changedRows);
+        if (!first.response().writes().containsAll(again.response().writes())) {
+          add(again);
+        }
+      }
+    }
   }
 
   private RequestSearch search(Route route) {
@@ -115,9 +137,15 @@ public final class RequestGenerator {
 
   private boolean round(int limit) {
     List<Attempt> reached = new ArrayList<>();
-    for (Route route : List.copyOf(unreached)) {
-      if (!application.isOutOfTime() && !searches.contains(searchOf(route, limit))) {
-        reach(route, limit).ifPresent(reached::add);
+    List<Route> routes =
+        unreached.stream().sorted(Comparator.comparing(application::refersToEmptyTable)).toList();
+    for (Route route : routes) {
+      // Without a foreign key, an application may accept a reference to a row that does not exist.
+      boolean waits =
+          (limit == SHORT_SEARCH || !reached.isEmpty()) && application.refersToEmptyTable(route);
+      if (!waits && !application.isOutOfTime() && !searches.contains(searchOf(route, limit))) {
+        reach(route, application.refersToEmptyTable(route) ? 2 * SHORT_SEARCH : limit)
+            .ifPresent(reached::add);
         searches.add(searchOf(route, limit));
       }
     }
@@ -275,7 +303,7 @@ public final class RequestGenerator {
 
   private Entry.NotGenerated explain(Route route) {
     Attempt best = failures.get(route);
-    if (best == null || application.isOutOfTime()) {
+    if (best == null) {
       return new Entry.NotGenerated(
           route.name(), "the time for generating requests ended; raise --budget");
     }

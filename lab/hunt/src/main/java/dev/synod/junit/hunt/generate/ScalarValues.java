@@ -47,6 +47,13 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
           "\\b(end|until|finish|clos|due|expir|deadline|check ?out|arriv|return|to\\b)");
   private static final Pattern CATEGORY =
       Pattern.compile("(status|state|type|roles?|method|action)$");
+
+  /** A flag that keeps later requests from using a row. */
+  private static final Pattern ENDED =
+      Pattern.compile(
+          "^(?!.*\\bno[nt] ).*"
+              + "(delet|lock|disabl|expir|clos|cancell?|return|complet|book|borrow|reserv)ed$");
+
   private static final int MAX_WORDS = 8;
 
   /** Returns the lower-case words of a name, separated by spaces. */
@@ -63,7 +70,8 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
     String name = wordsOf(field);
     if (type == Boolean.class) {
       boolean excludes =
-          constraints.has("AssertFalse") || name.matches("(is )?(deleted|b?locked|disabled)");
+          constraints.has("AssertFalse")
+              || (ENDED.matcher(name).find() && !constraints.has("AssertTrue"));
       return List.of(new Value.Truth(!excludes), new Value.Truth(excludes));
     } else if (Number.class.isAssignableFrom(type)) {
       return numbers(name, constraints, siblings);

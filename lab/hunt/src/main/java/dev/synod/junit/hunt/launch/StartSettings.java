@@ -24,6 +24,7 @@ import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
@@ -48,6 +49,7 @@ final class StartSettings {
   private final Map<String, Object> overrides = new ConcurrentSkipListMap<>();
   private final Set<String> urlProperties = new TreeSet<>();
   private ConfigurableEnvironment environment = new StandardEnvironment();
+  private List<PropertySource<?>> templates = List.of();
   private boolean started;
 
   /**
@@ -64,6 +66,8 @@ final class StartSettings {
   void applyTo(ConfigurableEnvironment next) {
     next.getPropertySources().addFirst(new MapPropertySource("generated", generated.values()));
     next.getPropertySources().addFirst(new MapPropertySource("overrides", overrides));
+    templates = SettingsTemplates.read();
+    templates.forEach(next.getPropertySources()::addLast);
     if (started) {
       return;
     }
@@ -83,7 +87,7 @@ final class StartSettings {
     }
     names.forEach(name -> generated.complete(name, GeneratedValues.unresolved(name, next), next));
     for (String name : names) {
-      if (name.matches("(?i).*(secret(.?key)?|client.?id)") && get(name).isBlank()) {
+      if (isKey(name) && get(name).isBlank()) {
         generated.values().put(name, GeneratedValues.forName(name));
       }
     }
@@ -98,6 +102,11 @@ final class StartSettings {
     context
         .getDefaultListableBeanFactory()
         .setAutowireCandidateResolver(generated.resolver(context.getEnvironment()));
+  }
+
+  /** Returns whether a property holds a key, without which an application rarely starts. */
+  static boolean isKey(String name) {
+    return name.matches("(?i).*(secret(.?key)?|client.?id)");
   }
 
   private String get(String name) {
@@ -240,6 +249,7 @@ final class StartSettings {
   /** Returns sentences about what differs from the application's own configuration. */
   List<String> notes() {
     List<String> notes = new ArrayList<>(databases.notes());
+    templates.forEach(each -> notes.add("The hunt read " + each.getName() + "."));
     if (!overrides.isEmpty()) {
       notes.add(
           overrides.entrySet().stream()

@@ -29,6 +29,8 @@ public final class Planner {
   /** Further calls of one path within a test add few pairs, and each costs a trial. */
   private static final int MOST_CALLS_OF_PATH = 3;
 
+  private static final String GENERATED = " generated";
+
   private final Map<String, Candidate> candidates = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>();
   private final Map<String, Recorded> writers = new LinkedHashMap<>();
@@ -47,7 +49,7 @@ public final class Planner {
       for (Recorded other : writers.values()) {
         addAcrossTests(other, call);
       }
-      writers.putIfAbsent(path, call);
+      writers.putIfAbsent(Trial.isGenerated(call.test()) ? path + GENERATED : path, call);
     } else if (!call.reply().succeeded() && call.reply().status() / 100 != 4) {
       if (Traits.changes(call)) {
         offer("refusal " + path, Priority.FAULT, Scripts.refusal(call), false);
@@ -198,9 +200,17 @@ public final class Planner {
     candidate(key, priority, script.trial(), speculative).add(script);
   }
 
-  /** The arrangements of a trial that has been taken go to a candidate that nobody keeps. */
+  /**
+   * The arrangements of a trial that has been taken go to a candidate that nobody keeps. A trial of
+   * tests replaces one of generated requests, but not the reverse, because a test may have chosen
+   * its data at a limit.
+   */
   private Candidate candidate(String key, Priority priority, Trial trial, boolean speculative) {
-    Candidate fresh = new Candidate(key, priority, trial, speculative);
-    return taken.contains(key) ? fresh : candidates.computeIfAbsent(key, unused -> fresh);
+    boolean generated = trial.hasGeneratedCalls();
+    String own = generated ? key + GENERATED : key;
+    Candidate fresh = new Candidate(own, priority, trial, speculative);
+    boolean known =
+        taken.contains(key) || taken.contains(own) || (generated && candidates.containsKey(key));
+    return known ? fresh : candidates.computeIfAbsent(own, unused -> fresh);
   }
 }

@@ -67,7 +67,8 @@ final class GeneratedCalls {
       List<Route> queries =
           endpoints.stream().filter(each -> !each.mayWrite()).map(Endpoint::route).toList();
       if (hunt.beginsGeneration(
-          context.main().configuration(), writes.stream().map(Route::name).toList())) {
+          context.main().configuration(),
+          (writes.isEmpty() ? queries : writes).stream().map(Route::name).toList())) {
         Isolation.obstacle(beans)
             .ifPresentOrElse(
                 reason -> Hunt.omitted(SUBJECT, reason),
@@ -75,7 +76,7 @@ final class GeneratedCalls {
       }
     } catch (Obstacle.Met met) {
       Hunt.omitted(SUBJECT, met.obstacle().reason());
-    } catch (RuntimeException | LinkageError failure) {
+    } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError failure) {
       // A fault of the generator must end neither the project's tests nor their trials.
       System.getLogger(GeneratedCalls.class.getName())
           .log(System.Logger.Level.WARNING, "Generating requests failed", failure);
@@ -103,9 +104,14 @@ final class GeneratedCalls {
               context.main()::has,
               (content, visit) -> send(content, visit, isolation),
               () -> System.currentTimeMillis() >= endMillis);
-      migrations
-          .enforce(gaps -> new RequestGenerator(target, writes, this::keep).run(queries))
-          .forEach(hunt::add);
+      RequestGenerator.Result result =
+          migrations.enforce(gaps -> new RequestGenerator(target, writes, this::keep).run(queries));
+      result.unreached().forEach(hunt::add);
+      hunt.ignoreLogs(result.logTables());
+      if (target.isOutOfTime().getAsBoolean()) {
+        Hunt.omitted(
+            SUBJECT, "their share of the time ended before the search did; raise --budget");
+      }
     } finally {
       // The isolation ends last, because a job could otherwise send the generated rows of an
       // outbox.

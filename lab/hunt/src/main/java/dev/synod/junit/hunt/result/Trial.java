@@ -45,6 +45,11 @@ public record Trial(Kind kind, List<String> operations, int instances, List<Stri
     return test.endsWith("#" + GENERATED);
   }
 
+  /** Returns whether any of its calls is a generated request. */
+  public boolean hasGeneratedCalls() {
+    return tests.stream().anyMatch(Trial::isGenerated);
+  }
+
   /** Returns a phrase for reports, such as "PUT /cart twice, on two instances". */
   public String title() {
     String first = operations.getFirst();

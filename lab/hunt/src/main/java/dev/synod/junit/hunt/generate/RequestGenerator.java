@@ -69,7 +69,7 @@ public final class RequestGenerator {
 
   private static final int SHORT_SEARCH = 6;
   private static final int LONG_SEARCH = 60;
-  private static final int MAX_PREDECESSORS = 6;
+  private static final int MAX_PREDECESSORS = 8;
 
   private final LiveApplication application;
   private final Consumer<Recorded> calls;
@@ -121,8 +121,9 @@ public final class RequestGenerator {
    * A request may write further tables once they have rows, as when it deletes a post's comments.
    */
   private void repeatOnAllRows() {
+    Set<Route> repeated = new HashSet<>();
     for (Attempt first : successes) {
-      if (!application.isOutOfTime()) {
+      if (repeated.add(first.route()) && !application.isOutOfTime()) {
         Attempt again = search(first.route()).find(first.choices(), 1, Attempt::changedRows);
         if (!first.response().writes().containsAll(again.response().writes())) {
           add(again);
@@ -193,7 +194,14 @@ public final class RequestGenerator {
     }
     unreached.remove(route);
     successes.add(attempt);
-    new RequestVariants(application, attempt, this::add).send(logins.clients());
+    Consumer<Attempt> keep =
+        variant -> {
+          // Another choice may be the one that a later request needs, as an approval is.
+          if (add(variant) && variant.inserted().isEmpty()) {
+            successes.add(variant);
+          }
+        };
+    new RequestVariants(application, attempt, keep).send(logins.clients());
     return Optional.of(attempt);
   }
 
@@ -240,11 +248,14 @@ public final class RequestGenerator {
       Set<String> written = first.response().writes();
       List<Route> next =
           unreached.stream()
-              .filter(route -> !route.equals(first.route()))
+              .filter(
+                  route -> !route.equals(first.route()) && !application.refersToEmptyTable(route))
               .filter(route -> written.isEmpty() || !Collections.disjoint(readBy(route), written))
               .filter(route -> counts.merge(route, 1, Integer::sum) <= MAX_PREDECESSORS)
               .filter(route ->
-                  !application.isOutOfTime() && searches.add(List.of(route, first.route())))
+                  !application.isOutOfTime()
+                      && searches.add(
+                          List.of(route, first.route(), first.choices(), readBy(route))))
               .toList();
       Predicate<Attempt> goal = written.isEmpty() ? Attempt::changedSession : Attempt::changedRows;
       if (!next.isEmpty() && sendAndKeep(first.route(), first.choices(), goal)) {

@@ -29,12 +29,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -94,6 +96,12 @@ class Market {
     String status = "NEW";
   }
 
+  /** Has a row for each refusal, also if the transaction of the request rolls back. */
+  @Entity(name = "refusals")
+  static class Refusal {
+    @Id @GeneratedValue Long id;
+  }
+
   record Registration(
       @Email String email,
       @Size(min = 8) String password,
@@ -140,6 +148,12 @@ class Market {
       if (!condition) {
         throw new ResponseStatusException(otherwise);
       }
+    }
+
+    @ExceptionHandler
+    ResponseEntity<Void> refuse(ResponseStatusException refusal) {
+      entities.persist(new Refusal());
+      return ResponseEntity.status(refusal.getStatusCode()).build();
     }
 
     private <T> T find(Class<T> type, String field, Object value) {

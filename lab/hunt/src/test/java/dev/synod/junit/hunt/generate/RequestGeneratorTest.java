@@ -30,6 +30,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.context.WebApplicationContext;
 
 /** Hunts once in an application whose tests call nothing. */
 @WithAgent
@@ -39,6 +42,7 @@ class RequestGeneratorTest {
   private static final String DATABASE = "jdbc:h2:mem:market;DB_CLOSE_DELAY=-1";
   private static ServerSocketChannel bank;
   private static List<Entry> entries;
+  private static boolean signsUp;
 
   @SpringBootTest(classes = Market.class, properties = "spring.jpa.hibernate.ddl-auto=update")
   static class Starts {
@@ -50,8 +54,19 @@ class RequestGeneratorTest {
     }
 
     @Test
-    void hasNoMembers(@Autowired JdbcTemplate jdbc) {
+    void hasNoMembers(@Autowired JdbcTemplate jdbc, @Autowired WebApplicationContext context)
+        throws Exception {
       assertThat(jdbc.queryForList("select * from members")).isEmpty();
+      if (signsUp) {
+        jdbc.update("insert into market_role (id, title) values (1, 'BUYER')");
+        String form = "{\"password\": \"12345678\", \"confirmPassword\": \"12345678\"}";
+        MockMvcBuilders.webAppContextSetup(context)
+            .build()
+            .perform(
+                MockMvcRequestBuilders.post("/signup")
+                    .contentType("application/json")
+                    .content(form));
+      }
     }
   }
 
@@ -66,6 +81,7 @@ class RequestGeneratorTest {
     try {
       Launch.allPass(Starts.class);
       // This run shares the context, and so would see the generated rows if they remained.
+      signsUp = true;
       Launch.allPass(Starts.class);
       new TestContextManager(Starts.class).getTestContext().markApplicationContextDirty(null);
     } finally {
@@ -102,7 +118,6 @@ class RequestGeneratorTest {
   @Test
   void theRacesOfGeneratedRequestsAreFoundAndCorrectEndpointsHaveNone() {
     assertThat(all(Entry.Tried.class))
-        .allMatch(tried -> tried.trial().tests().stream().allMatch(Trial::isGenerated))
         .filteredOn(tried ->
             tried.alarms().stream().anyMatch(it -> it.certainty() == Alarm.Certainty.FINDING))
         .extracting(tried -> String.join(" and ", new TreeSet<>(tried.trial().operations())))
@@ -128,6 +143,22 @@ class RequestGeneratorTest {
     JdbcTemplate original = new JdbcTemplate(new DriverManagerDataSource(DATABASE, "sa", ""));
     assertThat(List.of("market_role", "members", "products", "orders"))
         .allSatisfy(table -> assertThat(original.queryForList("select * from " + table)).isEmpty());
+  }
+
+  @Test
+  void aLaterTestGetsTrialsOfItsOwnForAnEndpointThatIsReachedAlready() {
+    assertThat(all(Entry.Tried.class))
+        .extracting(Entry.Tried::trial)
+        .filteredOn(trial -> trial.title().equals("POST /signup twice"))
+        .extracting(Trial::hasGeneratedCalls)
+        .contains(true, false);
+  }
+
+  @Test
+  void aLogOfRefusalsIsLeftOutAndNamed() {
+    assertThat(all(Entry.Tried.class))
+        .flatMap(Entry.Tried::caveats)
+        .contains("the table refusals, which also logs refused requests");
   }
 
   private static String reasonFor(String endpoint) {

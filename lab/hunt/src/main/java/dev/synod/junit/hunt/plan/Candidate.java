@@ -18,6 +18,8 @@ public final class Candidate {
   public enum Priority {
     /** A call and its own repetition. */
     REPETITION,
+    /** A fault in a call that writes several tables. */
+    FAULT_BETWEEN_WRITES,
     /** Two writers of one table that both update rows, so that one may undo the other. */
     UPDATERS,
     WRITERS_OF_ONE_TABLE,

@@ -103,7 +103,9 @@ public final class Planner {
     }
     // Whether an event survives a crash depends on its publisher, for which the test stands in.
     if (!Traits.isPublishedEvent(recorded)) {
-      offer("fault " + path, Priority.FAULT, Scripts.crash(recorded), false);
+      Priority priority =
+          recorded.writes().size() > 1 ? Priority.FAULT_BETWEEN_WRITES : Priority.FAULT;
+      offer("fault " + path, priority, Scripts.crash(recorded), false);
     }
   }
 

@@ -61,7 +61,7 @@ record FailureReport(String name, @Nullable Path directory, boolean annotated, S
   /** Returns a deviation from the serial orders with the events of its run. */
   static Evidence evidence(long seed, SeedRun run, Deviation deviation, Trace trace) {
     Account account =
-        Explanation.accountOf(linesUntil(run.idleFromNanos(), trace), trace)
+        Explanation.accountOf(linesUntil(run.idleFromNanos(), trace), deviation.differences())
             .orElseGet(() -> new Account(List.of(), null, List.of()));
     return new Evidence(deviation, seed, List.copyOf(run.summary().faults().keySet()), account);
   }

@@ -116,6 +116,13 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
 
   /** The line to show. A commit by a proxy has none, but names the method. */
   Optional<Place> place() {
+    List<Place> origins = alarm().origins().stream().filter(each -> each.line() > 0).toList();
+    if (!origins.isEmpty()) {
+      return origins.stream()
+          .filter(each -> !Sighting.isShared(each))
+          .findFirst()
+          .or(() -> Optional.of(origins.getLast()));
+    }
     String method = example().method();
     return alarm().places().stream()
         .min(

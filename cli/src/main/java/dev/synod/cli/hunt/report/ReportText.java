@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 final class ReportText {
 
   private static final int MOST_ITEMS = 3;
-  private static final int ONE_LINE = 90;
   private static final int TWO_LINES = 180;
 
   private final Terminal terminal;
@@ -43,9 +42,11 @@ final class ReportText {
             printFinding(each, false);
           } else {
             printName(each);
-            say("    ", Words.shortened(each.message(), ONE_LINE));
+            say("    ", each.message());
             report.reservations(each).forEach(text -> say("    ", text));
-            say("    Fix: ", Words.shortened(each.fix(), ONE_LINE));
+            Finding same =
+                findings.get(findings.stream().map(Finding::fix).toList().indexOf(each.fix()));
+            say("    Fix: ", same.equals(each) ? each.fix() : "As for " + same.id());
           }
         });
     terminal.section(

@@ -49,7 +49,7 @@ record Sighting(Trial trial, Alarm alarm) {
     return alarm.places().stream().filter(each -> !isShared(each) || steps(each) > 1).findFirst();
   }
 
-  private static boolean isShared(Place place) {
+  static boolean isShared(Place place) {
     return DATA_ACCESS.matcher(outerType(place)).matches()
         || LOOKUP.matcher(ownMethod(place)).matches();
   }

@@ -343,7 +343,8 @@ class ReportTest {
             List.of(),
             null,
             List.of(),
-            true));
+            true,
+            List.of()));
     assertThat(report().status()).isEqualTo(3);
 
     for (String id : List.of(ID, ID + "-question")) {
@@ -492,7 +493,8 @@ class ReportTest {
             List.of(at("withdraw", 18)),
             null,
             steps,
-            false));
+            false,
+            List.of()));
     for (int i = 0; i < 30; i++) {
       add(
           endpoints("POST /" + i),

@@ -13,7 +13,6 @@ import dev.synod.junit.sharing.DataRaceError;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -66,7 +65,8 @@ final class Alarms {
             .map(row ->
                 new Alarm.Step(row.thread(), redaction.text(row.text()), row.place(), row.marked()))
             .toList(),
-        deviation.isViolation() && script.doubt().isEmpty() && !doubt.isEmpty());
+        deviation.isViolation() && script.doubt().isEmpty() && !doubt.isEmpty(),
+        origins(account));
   }
 
   /**
@@ -155,12 +155,12 @@ final class Alarms {
   }
 
   /**
-   * Returns the code of the request at fault, which has the most steps of the anomaly, or else its
+   * Returns the steps of the request at fault, which has the most steps of the anomaly, or else its
    * last one. The other request may be correct, although its write comes first in the trace.
    */
-  static List<Place> places(Account account) {
+  private static List<Account.Line> stepsAtFault(Account account) {
     List<Account.Line> placed =
-        account.lines().stream().filter(line -> line.place() != null).toList();
+        account.lines().stream().filter(line -> !line.stack().isEmpty()).toList();
     List<String> marked =
         placed.stream().filter(Account.Line::marked).map(Account.Line::thread).toList();
     Optional<String> atFault =
@@ -168,15 +168,51 @@ final class Alarms {
             .max(
                 Comparator.comparingInt((String thread) -> Collections.frequency(marked, thread))
                     .thenComparingInt(marked::lastIndexOf));
-    return placed.stream()
-        .filter(line -> atFault.map(line.thread()::equals).orElse(true))
+    return placed.stream().filter(line -> atFault.map(line.thread()::equals).orElse(true)).toList();
+  }
+
+  static List<Place> places(Account account) {
+    return stepsAtFault(account).stream()
         .sorted(
             Comparator.comparing((Account.Line line) -> !line.marked())
                 .thenComparing(line -> !line.marked() && !line.writes()))
-        .map(line -> Objects.requireNonNull(line.place()))
-        .map(at -> new Place(at.type(), at.method(), at.file(), Math.max(0, at.line())))
+        .map(line -> stackOf(line).getFirst())
         .distinct()
         .limit(MOST_PLACES)
+        .toList();
+  }
+
+  /**
+   * Returns the line at which the stacks of the anomaly's first and last step part, because the
+   * code below that line, such as a JDBC wrapper, does not combine the steps. If the last step is a
+   * commit around the first, returns all frames within that transaction. A step that begins in
+   * another class than the last, such as a look-up in a filter, is passed over.
+   */
+  static List<Place> origins(Account account) {
+    List<Account.Line> steps = stepsAtFault(account);
+    List<Account.Line> marked = steps.stream().filter(Account.Line::marked).toList();
+    if (marked.size() < 2) {
+      return List.of();
+    }
+    List<Place> last = stackOf(marked.getLast()).reversed();
+    List<Place> first =
+        steps.stream()
+            .dropWhile(line -> !line.marked())
+            .map(line -> stackOf(line).reversed())
+            .filter(stack -> stack.getFirst().type().equals(last.getFirst().type()))
+            .findFirst()
+            .orElse(last);
+    for (int depth = 0; depth < Math.min(first.size(), last.size()); depth++) {
+      if (!first.get(depth).equals(last.get(depth))) {
+        return List.of(first.get(depth));
+      }
+    }
+    return first.subList(first.size() > last.size() ? last.size() : 0, first.size()).reversed();
+  }
+
+  private static List<Place> stackOf(Account.Line line) {
+    return line.stack().stream()
+        .map(at -> new Place(at.type(), at.method(), at.file(), at.line()))
         .toList();
   }
 }

@@ -12,7 +12,7 @@ class AlarmsTest {
 
   private static Account.Line line(String thread, boolean marked, String method, int number) {
     Place place = new Place("bank.Wallets", method, "Wallets.java", number);
-    return new Account.Line(thread, new Event.Note(method), marked, false, place);
+    return new Account.Line(thread, new Event.Note(method), marked, false, List.of(place));
   }
 
   @Test
@@ -27,5 +27,38 @@ class AlarmsTest {
     assertThat(Alarms.places(new Account(List.of(), null, lines)))
         .extracting(place -> place.method())
         .containsExactly("find", "rename", "audit");
+  }
+
+  private static Place at(String type, int line) {
+    return new Place(type, "run", type, line);
+  }
+
+  private static Account.Line step(boolean marked, Place... stack) {
+    return new Account.Line("a", new Event.Note(""), marked, false, List.of(stack));
+  }
+
+  private static List<String> origins(Account.Line... steps) {
+    return Alarms.origins(new Account(List.of(), null, List.of(steps))).stream()
+        .map(Object::toString)
+        .toList();
+  }
+
+  @Test
+  void theOriginIsNeitherInAFilterNorInAJdbcWrapper() {
+    assertThat(
+            origins(
+                step(true, at("Jdbc", 39), at("Filter", 23)),
+                step(false, at("Jdbc", 39), at("Users", 83), at("Api", 5)),
+                step(true, at("Jdbc", 27), at("Users", 96), at("Api", 5))))
+        .containsExactly("Users:83");
+  }
+
+  @Test
+  void theOriginOfAWriteAtTheCommitIsWithinItsTransaction() {
+    assertThat(
+            origins(
+                step(true, at("Dao", 9), at("Users", 83), at("Users", 0), at("Api", 5)),
+                step(true, at("Users", 0), at("Api", 5))))
+        .containsExactly("Dao:9", "Users:83");
   }
 }

@@ -59,4 +59,11 @@ class RedactionTest {
     assertThat(redaction.cause(new IllegalStateException("outer", root)))
         .isEqualTo("java.io.IOException: no access with password=***");
   }
+
+  @Test
+  void aSecretOfOneDigitDoesNotHideIdsAndRowCounts() {
+    redaction.learn("1");
+    assertThat(redaction.text("set pin=1,note='1' where id=1 → 1 row"))
+        .isEqualTo("set pin=***,note='***' where id=1 → 1 row");
+  }
 }

@@ -36,11 +36,22 @@ public record Account(List<Row> rows, @Nullable Cause cause, List<Line> lines) {
    *
    * @param marked whether it is part of the anomaly
    * @param writes whether it is a statement or a call that changed something
-   * @param place null if the project's code was not on the stack
+   * @param stack the project's frames, the innermost first
    */
   @Internal
   public record Line(
-      String thread, Event event, boolean marked, boolean writes, @Nullable Place place) {}
+      String thread, Event event, boolean marked, boolean writes, List<Place> stack) {
+
+    /** Creates an event with at most one frame. */
+    public Line(String thread, Event event, boolean marked, boolean writes, @Nullable Place place) {
+      this(thread, event, marked, writes, place == null ? List.of() : List.of(place));
+    }
+
+    /** Returns the innermost frame; null if the project's code was not on the stack. */
+    public @Nullable Place place() {
+      return stack.isEmpty() ? null : stack.getFirst();
+    }
+  }
 
   /** A row of the table. One without a thread spans all columns. */
   @Internal

@@ -1,5 +1,6 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.trace.Trace;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +14,12 @@ import java.util.Optional;
 record Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
 
   /** Returns the anomaly among the events of concurrent threads, if one is recognized. */
-  static Optional<Diagnosis> of(List<Trace.Line> lines) {
+  static Optional<Diagnosis> of(List<Trace.Line> lines, List<Difference> differences) {
     List<Access> accesses = Access.of(lines);
     return new SharingRules(lines)
         .find()
         .or(new FailureRules(lines, accesses)::find)
-        .or(new RaceRules(lines, accesses)::find)
+        .or(new RaceRules(lines, accesses, differences)::find)
         .or(new StatementRules(lines, accesses)::find)
         .or(new KeyRules(lines)::find)
         .or(new SharingRules(lines)::sessionLeak);

@@ -2,6 +2,7 @@ package dev.synod.junit.diagnosis;
 
 import dev.synod.junit.diagnosis.Account.Row;
 import dev.synod.junit.diagnosis.MemoryRules.Race;
+import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.sql.SqlShape;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
@@ -40,12 +41,13 @@ public final class Explanation {
   /** Whether the last event is the exception that failed the run. */
   private final boolean threw;
 
-  private Explanation(List<Trace.Line> lines, boolean threw, Optional<Race> race) {
+  private Explanation(
+      List<Trace.Line> lines, boolean threw, Optional<Race> race, List<Difference> differences) {
     this.threw = threw;
     this.lines = lines;
     this.accesses = Access.of(lines);
     this.diagnosis =
-        Diagnosis.of(lines)
+        Diagnosis.of(lines, differences)
             .filter(found -> !threw || mayExplainException(found, lines))
             .or(() -> race.map(found -> located(found, lines)));
     this.marked = diagnosis.map(Diagnosis::lines).orElse(List.of());
@@ -81,17 +83,25 @@ public final class Explanation {
 
   /** Explains a run; empty if no concurrent thread served a request or used another system. */
   public static Optional<String> of(List<Trace.Line> withMemory) {
-    return explain(withMemory, Explanation::text);
+    return explain(withMemory, List.of(), Explanation::text);
   }
 
   /** Returns the same explanation as values. */
   public static Optional<Account> accountOf(List<Trace.Line> withMemory, Trace trace) {
-    return explain(withMemory, (found, events) -> found.account(events, trace));
+    return accountOf(withMemory, List.of());
+  }
+
+  /** Returns the explanation as values, for a run with these differences from a serial order. */
+  public static Optional<Account> accountOf(
+      List<Trace.Line> withMemory, List<Difference> differences) {
+    return explain(withMemory, differences, Explanation::account);
   }
 
   @SuppressWarnings("ReferenceEquality") // Two accesses to one location are equal.
   private static <T> Optional<T> explain(
-      List<Trace.Line> withMemory, BiFunction<Explanation, Integer, T> form) {
+      List<Trace.Line> withMemory,
+      List<Difference> differences,
+      BiFunction<Explanation, Integer, T> form) {
     Optional<Race> race = MemoryRules.find(withMemory);
     List<Trace.Line> racing = race.map(Race::lines).orElse(List.of());
     List<Trace.Line> all =
@@ -115,7 +125,7 @@ public final class Explanation {
     // The run ends with the event of another thread than the main one if that thread has failed.
     boolean threw = concurrent.getLast().equals(all.getLast()) && !isIdle(all.getLast());
     return Optional.of(
-        form.apply(window(busy, threw, race), Trace.withoutMemory(concurrent).size()));
+        form.apply(window(busy, threw, race, differences), Trace.withoutMemory(concurrent).size()));
   }
 
   private static boolean isMemory(Trace.Line line) {
@@ -123,20 +133,26 @@ public final class Explanation {
   }
 
   /** Jobs may keep running long after the last request or fault, and may also race only then. */
-  private static Explanation window(List<Trace.Line> lines, boolean threw, Optional<Race> race) {
-    Explanation last = endingAt(lines, lines.size(), threw, race);
+  private static Explanation window(
+      List<Trace.Line> lines, boolean threw, Optional<Race> race, List<Difference> differences) {
+    Explanation last = endingAt(lines, lines.size(), threw, race, differences);
     List<Integer> notable = notable(lines, threw);
     int end = notable.isEmpty() ? lines.size() : notable.getLast() + MOST_EVENTS / 2;
     if (Math.max(MOST_EVENTS, end) >= lines.size()) {
       return last;
     }
-    Explanation earlier = endingAt(lines, Math.max(MOST_EVENTS, end), false, race);
+    Explanation earlier = endingAt(lines, Math.max(MOST_EVENTS, end), false, race, differences);
     return earlier.diagnosis.isEmpty() && last.diagnosis.isPresent() ? last : earlier;
   }
 
   private static Explanation endingAt(
-      List<Trace.Line> lines, int end, boolean threw, Optional<Race> race) {
-    return new Explanation(lines.subList(Math.max(0, end - MOST_EVENTS), end), threw, race);
+      List<Trace.Line> lines,
+      int end,
+      boolean threw,
+      Optional<Race> race,
+      List<Difference> differences) {
+    return new Explanation(
+        lines.subList(Math.max(0, end - MOST_EVENTS), end), threw, race, differences);
   }
 
   /** Returns the positions of the faults, the responses, the deaths and the failure. */
@@ -175,8 +191,10 @@ public final class Explanation {
                 : new Trace.Line(
                     line.nanos(),
                     line.thread() + " (" + line.process() + ")",
+                    "",
                     line.event(),
-                    line.place()))
+                    line.place(),
+                    line.stack()))
         .toList();
   }
 
@@ -239,7 +257,7 @@ public final class Explanation {
             .orElse("anomaly: none of the common ones was recognized\n");
   }
 
-  private Account account(int events, Trace trace) {
+  private Account account(int events) {
     List<Account.Line> shown = new ArrayList<>();
     for (int at : shown()) {
       Trace.Line line = lines.get(at);
@@ -247,12 +265,7 @@ public final class Explanation {
           hasWrite(Set.of(line.thread()), at, at + 1)
               || (line.event() instanceof Event.Call call && call.changed());
       shown.add(
-          new Account.Line(
-              line.thread(),
-              line.event(),
-              marked.contains(at),
-              writes,
-              trace.codeAt(line.place())));
+          new Account.Line(line.thread(), line.event(), marked.contains(at), writes, line.stack()));
     }
     return new Account(
         table(events, "omitted"), diagnosis.map(Diagnosis::cause).orElse(null), shown);

@@ -3,6 +3,7 @@ package dev.synod.junit.diagnosis;
 import static dev.synod.junit.diagnosis.Diagnosis.found;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.sql.SqlShape;
 import dev.synod.junit.sql.SqlShape.Verb;
 import dev.synod.junit.trace.Event;
@@ -14,12 +15,13 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Recognizes the anomalies of concurrent threads. Nearly all of them begin with a read that misses
  * another thread's write, and differ in what the reader does next.
  */
-record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
+record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference> differences) {
 
   private static final long POLL_NANOS = 100_000_000;
   private static final Pattern TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:");
@@ -34,6 +36,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
         .or(() -> afterMissedWrite(this::duplicateWork))
         .or(() -> afterMissedWrite(this::skippedRow))
         .or(this::lostUpdate)
+        .or(() -> afterMissedWrite(this::omittedUpdate))
         .or(() -> afterMissedWrite(this::lateAction))
         .or(() -> afterMissedWrite(this::staleDecision))
         .or(() -> afterMissedWrite(new RefusalRules(lines, accesses)::find))
@@ -238,6 +241,44 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
             .anyMatch(set -> losesValue(set.getKey(), set.getValue(), other.shape()));
   }
 
+  /** An ORM reads a detached entity again to save it, and sends no UPDATE if the row is equal. */
+  private Optional<Diagnosis> omittedUpdate(Access read, Access write) {
+    List<String> columns =
+        differingColumns(write).filter(column -> isQuantity(column, write.shape())).toList();
+    if (read.isEmpty()
+        || columns.isEmpty()
+        || next(read.thread(), read.at(), own -> own.shape().writes() && isSameTable(own, write))
+            .isPresent()) {
+      return Optional.empty();
+    }
+    String story =
+        ("%s read %s.%s without the update by %s, and saved nothing, probably because it"
+                + " computed the same value.")
+            .formatted(read.thread(), write.shape().table(), columns.getFirst(), write.thread());
+    // The other thread's UPDATE shows which line saves the entity.
+    return next(
+            read.thread(),
+            write.end(),
+            again ->
+                again.concerns(write)
+                    && lines.get(again.at()).place().equals(lines.get(write.at()).place()))
+        .flatMap(again -> found(Anomaly.LOST_UPDATE, story, read.at(), write.at(), again.at()));
+  }
+
+  private Stream<String> differingColumns(Access write) {
+    return differences.stream()
+        .filter(
+            each -> each.part() == Difference.Part.ROW && each.kind() == Difference.Kind.CHANGED)
+        .filter(each -> SqlShape.name(each.subject()).equals(write.shape().table()))
+        .flatMap(each -> each.columns().stream().map(column -> SqlShape.name(column.name())))
+        .filter(write.shape().assignments()::containsKey);
+  }
+
+  private static boolean isQuantity(String column, SqlShape update) {
+    return update.assignments().getOrDefault(column, "").matches("-?[\\d.]+")
+        && !STATUS.matcher(column).find();
+  }
+
   /**
    * Nobody misses an overwritten timestamp. If both writers set the same status, nothing is lost
    * either: the fault is that both of them passed the check.
@@ -247,8 +288,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses) {
     if (theirs == null || !SqlShape.isLiteral(value) || TIMESTAMP.matcher(value).find()) {
       return false;
     }
-    boolean quantity = value.matches("-?[\\d.]+") && !STATUS.matcher(column).find();
-    return quantity || !value.equals(theirs);
+    return isQuantity(column, other) || !value.equals(theirs);
   }
 
   /**

@@ -24,6 +24,9 @@ public final class Redactor {
   /** A shorter secret, such as a PIN, may also be a part of an ordinary word or number. */
   public static final int DISTINCTIVE = 8;
 
+  /** Outside quotes, a shorter secret cannot be told from an ID or a row count. */
+  private static final int SHORTEST_UNQUOTED = 3;
+
   static final String HIDDEN = "<hidden>";
   private static final String MASK = "***";
 
@@ -151,6 +154,9 @@ public final class Redactor {
 
   /** Masks a long secret also where it is cut short, and a short one only as a whole word. */
   private static String maskKnown(String secret, String text) {
+    if (secret.length() < SHORTEST_UNQUOTED) {
+      return text.replaceAll("(['\"])" + Pattern.quote(secret) + "\\1", "$1" + MASK + "$1");
+    }
     String start = secret.substring(0, Math.min(secret.length(), DISTINCTIVE));
     StringBuilder clean = new StringBuilder();
     int copied = 0;

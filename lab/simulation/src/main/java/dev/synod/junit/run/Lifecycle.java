@@ -95,7 +95,7 @@ final class Lifecycle {
     // Throws if the run has ended: then this failure is only a result of that.
     threads.atomically(me.process::enter);
     thrown = new Thrown(me.name, failure);
-    me.place = "";
+    me.site = Trace.Site.NONE;
     threads.add(me, () -> new Event.Note("throws " + Trace.name(failure)));
     threads.scheduler.stop("a thread failed");
   }

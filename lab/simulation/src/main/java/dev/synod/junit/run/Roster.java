@@ -65,7 +65,8 @@ public final class Roster {
       Supplier<String> waiting = runner.waiting;
       text.append("  ").append(runner.name).append(' ');
       text.append(waiting == null ? "is running" : waiting.get());
-      text.append(runner.place.isEmpty() ? "" : " (" + runner.place + ")").append('\n');
+      text.append(runner.site.place().isEmpty() ? "" : " (" + runner.site.place() + ")")
+          .append('\n');
     }
     return text.toString();
   }

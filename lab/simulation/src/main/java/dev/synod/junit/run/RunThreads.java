@@ -149,7 +149,7 @@ public final class RunThreads {
     me.process.enter();
     watch.runs(Thread.currentThread());
     if (trace != null) {
-      me.place = outside(trace::place);
+      me.site = outside(trace::site);
     }
     return me;
   }
@@ -268,7 +268,7 @@ public final class RunThreads {
   public void record(Supplier<? extends Event> event) {
     Runner me = CURRENT.get();
     if (trace != null && me != null && !me.isKilled()) {
-      me.place = outside(trace::place);
+      me.site = outside(trace::site);
       add(me, event);
     }
   }

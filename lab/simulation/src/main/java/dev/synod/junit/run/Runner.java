@@ -51,7 +51,7 @@ public final class Runner {
   @Nullable SimulatedThread thread;
   @Nullable Supplier<String> waiting;
   long deadline = RunThreads.NEVER;
-  String place = "";
+  Trace.Site site = Trace.Site.NONE;
   int children;
 
   /** The thread that started this one, and how many it had started before. */
@@ -295,7 +295,7 @@ public final class Runner {
 
   Trace.Line line(long nanos, Event event) {
     String process = node.equals(threads.testNode()) ? "" : node.name();
-    return new Trace.Line(nanos, name, process, event, place);
+    return new Trace.Line(nanos, name, process, event, site.place(), site.stack());
   }
 
   /** The key of this thread's next decision of a kind. */

@@ -82,7 +82,7 @@ public enum Symptom {
   ERROR(
       Severity.NOTE,
       "a request fails only when it overlaps other work, and leaves nothing",
-      "The data is correct, but the caller gets a server error."),
+      "The caller gets a server error. With other rows, a part of its work may remain."),
   ORPHAN(
       Severity.NOTE,
       "H2 leaves an orphan row in spite of a foreign key, which PostgreSQL and MySQL prevent",

@@ -34,13 +34,30 @@ public final class Trace {
    * @param process the name of the thread's process; empty for the test's own
    * @param place a file and a line, a method of a generated proxy, or empty; for the SQL of a
    *     library, its line comes first
+   * @param stack see {@link Site#stack}
    */
-  public record Line(long nanos, String thread, String process, Event event, String place) {
+  public record Line(
+      long nanos, String thread, String process, Event event, String place, List<Place> stack) {
+
+    /** Creates an event without a stack. */
+    public Line(long nanos, String thread, String process, Event event, String place) {
+      this(nanos, thread, process, event, place, List.of());
+    }
 
     /** Creates an event of a thread in the test's own process. */
     public Line(long nanos, String thread, Event event, String place) {
       this(nanos, thread, "", event, place);
     }
+  }
+
+  /**
+   * The position of a thread.
+   *
+   * @param place see {@link Line#place}
+   * @param stack the project's frames, the innermost first, without the filters around a servlet
+   */
+  public record Site(String place, List<Place> stack) {
+    public static final Site NONE = new Site("", List.of());
   }
 
   private final OwnCode own;
@@ -71,6 +88,11 @@ public final class Trace {
    * SQL. Remembers all own methods on the way there.
    */
   public String place() {
+    return site().place();
+  }
+
+  /** Returns the {@link #place} with its stack. */
+  public Site site() {
     List<StackFrame> stack = STACK.walk(Stream::toList);
     List<StackFrame> frames =
         stack.stream().filter(frame -> own.has(frame.getDeclaringClass())).toList();
@@ -86,7 +108,14 @@ public final class Trace {
             .filter(each -> !each.isEmpty())
             .collect(Collectors.joining(" from "));
     first.ifPresent(frame -> code.computeIfAbsent(place, any -> codeOf(frame)));
-    return place;
+    return new Site(
+        place,
+        stack.stream()
+            .dropWhile(frame -> !frame.equals(first.orElse(null)))
+            .takeWhile(frame -> !frame.getClassName().equals("jakarta.servlet.http.HttpServlet"))
+            .filter(frame -> own.has(frame.getDeclaringClass()) && !placeOf(frame).isEmpty())
+            .map(Trace::codeOf)
+            .toList());
   }
 
   /** Returns the project's code that the place of a line stands for, if there is any. */
@@ -95,7 +124,8 @@ public final class Trace {
   }
 
   private static Place codeOf(StackFrame frame) {
-    String type = frame.getClassName().replaceFirst("\\$\\$.*", "");
+    String type = frame.getClassName();
+    type = type.contains("$$") ? type.substring(0, type.indexOf("$$")) : type;
     String file = frame.getFileName();
     return file != null && frame.getLineNumber() > 0
         ? new Place(type, frame.getMethodName(), file, frame.getLineNumber())

@@ -3,6 +3,7 @@ package dev.synod.junit.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Memory;
 import dev.synod.junit.trace.Event.Result;
@@ -334,7 +335,8 @@ class ExplanationTest {
   @Test
   void threadsOfDifferentProcessesSaySo() {
     for (String process : List.of("east", "west")) {
-      lines.add(new Trace.Line(0, "job", process, new Event.Response(true, "returns"), ""));
+      lines.add(
+          new Trace.Line(0, "job", process, new Event.Response(true, "returns"), "", List.of()));
     }
 
     assertThat(explanation()).startsWith("  job (east) │ job (west) │");
@@ -676,5 +678,31 @@ class ExplanationTest {
     }
 
     assertThat(explanation()).startsWith("  thread │ event").contains("  t4     │ select n from a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ACCOUNT, lost update", "TICKET, check-then-act"})
+  void anUpdateThatTheOrmOmitsIsLostIfItsColumnDiffers(String table, String title) {
+    String query = "select a.n from account a left join ticket t on a.id=t.owner where a.id=1";
+    read("ann", query);
+    commit("bob", "update account set n=70 where id=1");
+    commit("bob", "insert into ticket (owner) values (1)");
+    sql("ann", query, new Result.Rows(List.of("n"), List.of(List.of("70")), 1));
+    Trace.Line merge = lines.removeLast();
+    lines.add(new Trace.Line(merge.nanos(), "ann", merge.event(), lines.get(1).place()));
+    commit("ann", "insert into ticket (owner) values (1)");
+    Difference difference =
+        new Difference(
+            Difference.Part.ROW,
+            Difference.Kind.CHANGED,
+            table,
+            "id=1",
+            List.of(new Difference.Column("N", "70", "40")));
+
+    assertThat(
+            Explanation.accountOf(lines, List.of(difference))
+                .map(Account::cause)
+                .map(Account.Cause::title))
+        .contains(title);
   }
 }

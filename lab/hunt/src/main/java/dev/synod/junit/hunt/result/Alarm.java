@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param test null if a test would pass, as it does in spite of a doubt
  * @param steps the rows of the trace; empty if the trace is no table
  * @param dependsOnMigrations whether it is a question only because the trial may lack a constraint
+ * @param origins the lines that a report may point at, the innermost first; unlike the places, they
+ *     have no effect on IDs
  */
 @Internal
 public record Alarm(
@@ -30,7 +32,8 @@ public record Alarm(
     List<Place> places,
     @Nullable Test test,
     List<Step> steps,
-    boolean dependsOnMigrations)
+    boolean dependsOnMigrations,
+    List<Place> origins)
     implements Serializable {
 
   /** How sure the hunt is that this is a fault. Only a finding fails the command. */
@@ -107,14 +110,15 @@ public record Alarm(
       List<Place> places,
       @Nullable Test test) {
     this(
-        certainty, symptom, summary, doubt, changes, trace, anomaly, places, test, List.of(),
-        false);
+        certainty, symptom, summary, doubt, changes, trace, anomaly, places, test, List.of(), false,
+        List.of());
   }
 
   /** Copies the lists. */
   public Alarm {
     changes = List.copyOf(changes);
     places = List.copyOf(places);
+    origins = List.copyOf(origins);
     steps = List.copyOf(steps);
   }
 }

@@ -147,7 +147,7 @@ final class Causes {
   }
 
   /** Leaves out spaces and the punctuation of signatures, so that a shell needs no quotes. */
-  private static String idOf(Stream<String> operations) {
+  static String idOf(Stream<String> operations) {
     return operations
         .map(name ->
             name.equals(Operation.plainName(name))

@@ -20,7 +20,8 @@ final class Circumstances {
 
   /** Says how the databases of the tests may differ from that in production. */
   static List<String> ofDatabases(HuntResult result, Sources sources) {
-    List<Entry.Schema> schemas = result.all(Entry.Schema.class);
+    List<Entry.Schema> schemas =
+        result.all(Entry.TriedOn.class).stream().map(Entry.TriedOn::schema).toList();
     Map<String, Boolean> generated = new LinkedHashMap<>();
     schemas.forEach(each -> generated.merge(each.engine(), each.byHibernate(), Boolean::logicalOr));
     List<String> notes = new ArrayList<>();

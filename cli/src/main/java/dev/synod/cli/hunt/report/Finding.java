@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,20 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
 
   /** The sighting whose differences and trace the reports show. */
   Sighting example() {
-    return Collections.min(leading(sightings), MOST_TELLING_FIRST);
+    return Collections.min(leading(sightings), bestExampleFirst());
+  }
+
+  /** If the ID names operations, the example has to run them. */
+  private Comparator<Sighting> bestExampleFirst() {
+    List<String> named =
+        sightings.stream()
+            .map(Sighting::operations)
+            .filter(
+                names -> id().matches(Pattern.quote(Causes.idOf(names.stream())) + "(~\\d+)?:.*"))
+            .findFirst()
+            .orElse(List.of());
+    return Comparator.comparing((Sighting each) -> !each.operations().containsAll(named))
+        .thenComparing(MOST_TELLING_FIRST);
   }
 
   Alarm alarm() {
@@ -156,7 +170,7 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
   /** The test of the example, or else that of another trial, or else why there is none. */
   Alarm.Test test() {
     return leading(sightings).stream()
-        .sorted(MOST_TELLING_FIRST)
+        .sorted(bestExampleFirst())
         .flatMap(each -> Stream.ofNullable(each.alarm().test()))
         .min(Comparator.comparing(each -> each instanceof Alarm.Unwritten))
         .orElse(new Alarm.Unwritten("a simulated test passes in spite of such a difference"));

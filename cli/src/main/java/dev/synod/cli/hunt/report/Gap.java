@@ -50,15 +50,19 @@ record Gap(Kind kind, String reason, List<String> subjects) {
   /** Returns the gaps by kind, and within each kind the largest first. */
   static List<Gap> of(HuntResult result) {
     List<Gap> gaps = new ArrayList<>();
+    List<Trial> made = result.all(Entry.Tried.class).stream().map(Entry.Tried::trial).toList();
     gaps.addAll(
         grouped(
-            Kind.TRIALS_NOT_MADE, result.pending(), each -> result.whyCutShort(), Trial::title));
+            Kind.TRIALS_NOT_MADE,
+            result.pending(),
+            each -> result.whyCutShort(),
+            each -> titleOf(each, made)));
     gaps.addAll(
         grouped(
             Kind.TRIALS_NOT_MADE,
             result.all(Entry.NotTried.class),
             Entry.NotTried::reason,
-            each -> each.trial().title()));
+            each -> titleOf(each.trial(), made)));
     gaps.addAll(
         grouped(Kind.TRIALS_NOT_MADE, unpaired(result), each -> OTHER_CONTEXTS, Trial::title));
     gaps.addAll(
@@ -91,6 +95,17 @@ record Gap(Kind kind, String reason, List<String> subjects) {
               Entry.NoDatabase::testClass));
     }
     return gaps;
+  }
+
+  /** The same operations can have several trials, of which only some were made. */
+  private static String titleOf(Trial trial, List<Trial> made) {
+    boolean further =
+        made.stream()
+            .anyMatch(each ->
+                each.kind() == trial.kind()
+                    && each.instances() == trial.instances()
+                    && Set.copyOf(each.operations()).equals(Set.copyOf(trial.operations())));
+    return (further ? "a further trial of " : "") + trial.title();
   }
 
   /** Within a context, any two writers of a table are paired when their test classes end. */

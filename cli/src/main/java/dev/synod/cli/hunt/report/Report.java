@@ -199,10 +199,10 @@ record Report(
     }
     if (finding.hasDuplicateRow()
         && result.all(Entry.Migrated.class).isEmpty()
-        && result.all(Entry.Schema.class).stream().anyMatch(Entry.Schema::byHibernate)) {
+        && result.all(Entry.TriedOn.class).stream().anyMatch(each -> each.schema().byHibernate())) {
       conditions.add(
           "Hibernate generated or updated the schema of the tests. A unique key that only the"
-              + " migrations define may prevent this in production.");
+              + " production schema has may prevent the extra row.");
     }
     return conditions;
   }

@@ -155,4 +155,17 @@ class CausesTest {
             "hunt:B.b:race-question",
             "hunt:A.a:race-note");
   }
+
+  @Test
+  void theExampleRunsTheOperationsThatTheIdNames() {
+    Finding finding =
+        new Finding(
+            List.of("hunt:A.a+C.c:race"),
+            List.of(
+                new Sighting(race("A.a", "B.b"), lostUpdate()),
+                new Sighting(race("C.c", "A.a"), lostUpdate())),
+            null);
+
+    assertThat(finding.trials()).startsWith("C.c with A.a");
+  }
 }

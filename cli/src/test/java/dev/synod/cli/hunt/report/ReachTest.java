@@ -178,8 +178,8 @@ class ReachTest {
 
   @Test
   void anEngineIsNamedOnceAndADriverOnlyAsTheProjectsIfItsBuildHasIt() throws Exception {
-    add(new Entry.Schema("H2", false, false, List.of("MySQL", "Oracle")));
-    add(new Entry.Schema("H2", true, false, List.of("MySQL", "Oracle")));
+    add(new Entry.TriedOn(new Entry.Schema("H2", false, false, List.of("MySQL", "Oracle"))));
+    add(new Entry.TriedOn(new Entry.Schema("H2", true, false, List.of("MySQL", "Oracle"))));
     assertThat(report("--details"))
         .containsOnlyOnce("The trials use H2")
         .contains("Hibernate generated", "A library brings a driver for MySQL and Oracle.");
@@ -188,5 +188,19 @@ class ReachTest {
     assertThat(report("--details"))
         .contains("project also has a driver for MySQL,")
         .doesNotContain("Oracle");
+  }
+
+  @Test
+  void theEngineOfAContextWithoutTrialsIsNotNamed() throws Exception {
+    add(new Entry.Schema("H2", true, false, List.of("MySQL")));
+    assertThat(report("--details")).doesNotContain("The trials use", "MySQL");
+  }
+
+  @Test
+  void aMissingTrialOfATriedPairIsAFurtherOne() throws Exception {
+    add(
+        new Entry.Planned(List.of(race("A.a", "B.b"), race("A.a", "C.c"))),
+        Entries.tried(race("B.b", "A.a")));
+    assertThat(report("--details")).contains("(a further trial of A.a with B.b; A.a with C.c)");
   }
 }

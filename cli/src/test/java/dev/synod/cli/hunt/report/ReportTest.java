@@ -394,7 +394,8 @@ class ReportTest {
   void aFindingShowsItsColumnsTraceLineAndFix() throws Exception {
     addWithdrawal(lostUpdate(at("withdraw", 0), at("withdraw", 18)));
     add(tried(race(WITHDRAW, RENAME), lostUpdate(at("withdraw", 18))));
-    add(new Entry.Schema("H2", true, true, List.of()));
+    Entry.Schema schema = new Entry.Schema("H2", true, true, List.of());
+    add(schema, new Entry.TriedOn(schema));
 
     assertThat(report().out())
         .contains(
@@ -452,8 +453,8 @@ class ReportTest {
         .contains("(" + SOURCE + ")", "Fix: " + Rule.RACE.fix())
         .doesNotContain("unique key");
 
-    add(new Entry.Schema("H2", true, false, List.of()));
-    assertThat(report().out()).contains("A unique key that only the migrations define");
+    add(new Entry.TriedOn(new Entry.Schema("H2", true, false, List.of())));
+    assertThat(report().out()).contains("A unique key that only the production schema has");
   }
 
   @Test

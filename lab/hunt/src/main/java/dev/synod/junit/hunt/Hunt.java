@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -54,6 +55,7 @@ public final class Hunt {
   private Runnable generation = () -> {};
   private int classesLeft = -1;
   private boolean described;
+  private Optional<Entry.Schema> database = Optional.empty();
 
   private Hunt(Campaign campaign, SimulatedApplication application, ApplicationContext context) {
     this.campaign = campaign;
@@ -252,7 +254,11 @@ public final class Hunt {
         return;
       }
       pending.remove(next);
+      int made = campaign.tried().size();
       explorer.make(next, pending).ifPresent(further -> announce(List.of(further)));
+      if (campaign.tried().size() > made) {
+        database.map(Entry.TriedOn::new).ifPresent(campaign::addOnce);
+      }
     }
   }
 
@@ -286,9 +292,11 @@ public final class Hunt {
     try {
       Schema schema = application.schema();
       boolean generated = schema.origin() == Schema.Origin.HIBERNATE;
-      campaign.addOnce(
-          new Entry.Schema(
-              schema.engine(), generated, schema.unusedMigrations(), schema.otherEngines()));
+      database =
+          Optional.of(
+              new Entry.Schema(
+                  schema.engine(), generated, schema.unusedMigrations(), schema.otherEngines()));
+      database.ifPresent(campaign::addOnce);
     } catch (Obstacle.Met unreadable) {
       omitted("the origin of the schema", unreadable.obstacle().reason());
     }

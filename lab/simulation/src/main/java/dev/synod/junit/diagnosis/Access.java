@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A statement that has returned, with the fate of its transaction. Positions are indexes of lines.
@@ -135,6 +136,29 @@ record Access(
   /** Whether no column of this query's result rules out a row that another statement wrote. */
   boolean returnedRowOf(Access write) {
     return !isEmpty() && resultOverlaps(write.shape);
+  }
+
+  /** Whether an update assigns a column the only value that this query returned for that name. */
+  boolean returnedValueOf(Access update, String column) {
+    String value = update.shape.assignments().get(column);
+    return value != null
+        && result instanceof Result.Rows rows
+        && rows.count() == rows.first().size()
+        && rows.first().stream()
+            .flatMap(row ->
+                IntStream.range(0, Math.min(row.size(), rows.columns().size()))
+                    .filter(index -> SqlShape.name(rows.columns().get(index)).equals(column))
+                    .mapToObj(index -> unquoted(row.get(index))))
+            .distinct()
+            .toList()
+            .equals(List.of(unquoted(value)));
+  }
+
+  /** Unlike the comparison of keys, this keeps the case of a text. */
+  private static String unquoted(String literal) {
+    return literal.matches("(?s)'.*'")
+        ? literal.substring(1, literal.length() - 1)
+        : RowKeys.plain(literal);
   }
 
   /** A write can also affect a query by moving a row that it did not return into its result. */

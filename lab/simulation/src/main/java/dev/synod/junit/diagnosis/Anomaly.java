@@ -7,6 +7,15 @@ enum Anomaly {
       "Compute the value in the UPDATE (SET n = n - ? WHERE n >= ?), add a @Version column, or read"
           + " the row with SELECT … FOR UPDATE. A lock in Java helps only if all instances share it"
           + " and it is held until after the commit."),
+  LOST_COLUMN(
+      LOST_UPDATE.title,
+      "The UPDATE writes back columns that the request did not change. Add a @Version column, or"
+          + " read and write in one transaction, with SELECT … FOR UPDATE or with an UPDATE of only"
+          + " the changed columns (@DynamicUpdate)."),
+  LOST_VALUE(
+      LOST_UPDATE.title,
+      "Add a @Version column, repeat the old value in the UPDATE's condition and check the row"
+          + " count, or read the row with SELECT … FOR UPDATE in the transaction that writes it."),
   CHECK_THEN_ACT(
       "check-then-act",
       "Let the database decide again when it writes: add a unique constraint, or repeat the"

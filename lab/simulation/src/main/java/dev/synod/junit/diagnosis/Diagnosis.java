@@ -11,7 +11,11 @@ import java.util.Optional;
  * @param story a sentence about what the threads did
  * @param lines the indexes of the events that form it
  */
-record Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
+record Diagnosis(Anomaly anomaly, String story, List<Integer> lines, String fix) {
+
+  Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
+    this(anomaly, story, lines, anomaly.fix());
+  }
 
   /** Returns the anomaly among the events of concurrent threads, if one is recognized. */
   static Optional<Diagnosis> of(List<Trace.Line> lines, List<Difference> differences) {
@@ -28,11 +32,11 @@ record Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
   /** Returns the two lines of a report that name the anomaly and its fix. */
   String text() {
     return "likely anomaly%s: %s. %s\nusual fix: %s\n"
-        .formatted(lines.isEmpty() ? "" : " (✗)", anomaly.title(), story, anomaly.fix());
+        .formatted(lines.isEmpty() ? "" : " (✗)", anomaly.title(), story, fix);
   }
 
   Account.Cause cause() {
-    return new Account.Cause(anomaly.title(), story, anomaly.fix());
+    return new Account.Cause(anomaly.title(), story, fix);
   }
 
   static Optional<Diagnosis> found(Anomaly anomaly, String story, Integer... lines) {

@@ -10,6 +10,7 @@ import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 /**
  * Recognizes the anomalies of concurrent threads. Nearly all of them begin with a read that misses
  * another thread's write, and differ in what the reader does next.
+ *
+ * @param differences from the nearest serial order; empty if the run was compared with none
  */
 record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference> differences) {
 
@@ -35,7 +38,8 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
         .or(this::lockTakenOver)
         .or(() -> afterMissedWrite(this::duplicateWork))
         .or(() -> afterMissedWrite(this::skippedRow))
-        .or(this::lostUpdate)
+        .or(() -> lostUpdate(write -> differingColumns(write).findAny().isPresent()))
+        .or(() -> lostUpdate(write -> true))
         .or(() -> afterMissedWrite(this::omittedUpdate))
         .or(() -> afterMissedWrite(this::lateAction))
         .or(() -> afterMissedWrite(this::staleDecision))
@@ -210,41 +214,65 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
    * Only a query that returned the row can be the source of the value. The columns of a join may
    * belong to another table, so any join with a result is the second choice.
    */
-  private Optional<Diagnosis> lostUpdate() {
-    return afterMissedWrite(
-            (read, write) -> read.returnedRowOf(write) ? lostUpdate(read, write) : Optional.empty())
+  private Optional<Diagnosis> lostUpdate(Predicate<Access> relevant) {
+    return afterMissedWrite((read, write) ->
+            relevant.test(write) && read.returnedRowOf(write)
+                ? lostUpdate(read, write)
+                : Optional.empty())
         .or(() ->
             afterMissedWrite((read, write) ->
-                read.shape().tables().size() > 1 && !read.isEmpty()
+                relevant.test(write) && read.shape().tables().size() > 1 && !read.isEmpty()
                     ? lostUpdate(read, write)
                     : Optional.empty()));
   }
 
   private Optional<Diagnosis> lostUpdate(Access read, Access write) {
-    return next(read.thread(), Math.max(read.at(), write.at()), own -> overwrites(own, write))
-        .flatMap(own ->
-            found(
-                Anomaly.LOST_UPDATE,
-                "%s read a row of %s without the update by %s, and then overwrote that update."
-                        .formatted(read.thread(), write.shape().table(), write.thread())
-                    + snapshot(read, write),
-                read.at(),
-                write.at(),
-                own.at()));
+    String story =
+        "%s read a row of %s without the update by %s, and then overwrote that update."
+            .formatted(read.thread(), write.shape().table(), write.thread());
+    return next(
+            read.thread(),
+            Math.max(read.at(), write.at()),
+            own -> !lostColumns(read, write, own).isEmpty())
+        .map(own -> staleWrite(kindOfLoss(read, write, own), story, read, write, own));
   }
 
-  private static boolean overwrites(Access own, Access other) {
-    return own.changes()
-        && isSameTable(own, other)
-        && own.shape().mayShareRows(other.shape())
-        && own.shape().assignments().entrySet().stream()
-            .anyMatch(set -> losesValue(set.getKey(), set.getValue(), other.shape()));
+  private static List<String> lostColumns(Access read, Access write, Access own) {
+    if (!own.changes() || !isSameTable(own, write) || !own.shape().mayShareRows(write.shape())) {
+      return List.of();
+    }
+    return own.shape().assignments().entrySet().stream()
+        .filter(set -> losesValue(set.getKey(), set.getValue(), write.shape()))
+        .map(Map.Entry::getKey)
+        .filter(
+            column -> !read.returnedValueOf(write, column) || !read.returnedValueOf(own, column))
+        .toList();
+  }
+
+  /** Arithmetic in the UPDATE helps only if both threads change the same quantity. */
+  private static Anomaly kindOfLoss(Access read, Access write, Access own) {
+    List<String> lost =
+        lostColumns(read, write, own).stream()
+            .filter(column -> !read.returnedValueOf(write, column))
+            .toList();
+    List<String> contested =
+        lost.stream().filter(column -> !read.returnedValueOf(own, column)).toList();
+    if (contested.isEmpty()) {
+      return lost.isEmpty() ? Anomaly.LOST_VALUE : Anomaly.LOST_COLUMN;
+    }
+    return contested.equals(lost)
+            && lost.stream().anyMatch(column -> isQuantity(column, own.shape()))
+        ? Anomaly.LOST_UPDATE
+        : Anomaly.LOST_VALUE;
   }
 
   /** An ORM reads a detached entity again to save it, and sends no UPDATE if the row is equal. */
   private Optional<Diagnosis> omittedUpdate(Access read, Access write) {
     List<String> columns =
-        differingColumns(write).filter(column -> isQuantity(column, write.shape())).toList();
+        differingColumns(write)
+            .filter(
+                column -> isQuantity(column, write.shape()) && !read.returnedValueOf(write, column))
+            .toList();
     if (read.isEmpty()
         || columns.isEmpty()
         || next(read.thread(), read.at(), own -> own.shape().writes() && isSameTable(own, write))
@@ -262,7 +290,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
             again ->
                 again.concerns(write)
                     && lines.get(again.at()).place().equals(lines.get(write.at()).place()))
-        .flatMap(again -> found(Anomaly.LOST_UPDATE, story, read.at(), write.at(), again.at()));
+        .map(again -> staleWrite(Anomaly.LOST_UPDATE, story, read, write, again));
   }
 
   private Stream<String> differingColumns(Access write) {
@@ -272,6 +300,19 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
         .filter(each -> SqlShape.name(each.subject()).equals(write.shape().table()))
         .flatMap(each -> each.columns().stream().map(column -> SqlShape.name(column.name())))
         .filter(write.shape().assignments()::containsKey);
+  }
+
+  /** A fix that refuses the stale write cannot undo what the thread has committed before it. */
+  private Diagnosis staleWrite(
+      Anomaly anomaly, String story, Access read, Access write, Access own) {
+    boolean split =
+        next(read.thread(), read.at(), each -> each.changes() && each.end() < own.at()).isPresent();
+    String first = split ? "First put the writes in one transaction (@Transactional). " : "";
+    return new Diagnosis(
+        anomaly,
+        story + snapshot(read, write),
+        List.of(read.at(), write.at(), own.at()),
+        first + anomaly.fix());
   }
 
   private static boolean isQuantity(String column, SqlShape update) {
@@ -350,7 +391,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
             : "%s checked %s without seeing the change by %s, and acted on that result."
                 .formatted(read.thread(), write.shape().table(), write.thread());
     Anomaly anomaly = skew ? Anomaly.WRITE_SKEW : Anomaly.CHECK_THEN_ACT;
-    return found(anomaly, story + snapshot(read, write), read.at(), write.at(), own.at());
+    return Optional.of(staleWrite(anomaly, story, read, write, own));
   }
 
   /** Without this, a query that follows a commit and returns the old rows looks impossible. */

@@ -680,6 +680,40 @@ class ExplanationTest {
     assertThat(explanation()).startsWith("  thread │ event").contains("  t4     │ select n from a");
   }
 
+  private void readItem() {
+    sql(
+        "ann",
+        "select n, status from item where id=1",
+        new Result.Rows(List.of("n", "status"), List.of(List.of("5", "'new'")), 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, new, 4, new, LOST_UPDATE",
+    "4, new, 5, sold, LOST_COLUMN",
+    "5, held, 5, sold, LOST_VALUE",
+    "5, sold, 5, sold, CHECK_THEN_ACT"
+  })
+  void theFixDependsOnTheColumnsThatEachRequestChanges(
+      int first, String firstStatus, int second, String secondStatus, Anomaly anomaly) {
+    readItem();
+    commit("bob", "update item set n=%s, status='%s' where id=1".formatted(first, firstStatus));
+    commit("ann", "update item set n=%s, status='%s' where id=1".formatted(second, secondStatus));
+
+    assertNames(anomaly);
+    assertThat(explanation()).doesNotContain("@Transactional");
+  }
+
+  @Test
+  void writesThatCommitSeparatelyNeedATransactionFirst() {
+    readItem();
+    commit("bob", "update item set n=4 where id=1");
+    commit("ann", "insert into sale (item) values (1)");
+    commit("ann", "update item set n=4 where id=1");
+
+    assertThat(explanation()).contains("fix: First put the writes in one transaction");
+  }
+
   @ParameterizedTest
   @CsvSource({"ACCOUNT, lost update", "TICKET, check-then-act"})
   void anUpdateThatTheOrmOmitsIsLostIfItsColumnDiffers(String table, String title) {

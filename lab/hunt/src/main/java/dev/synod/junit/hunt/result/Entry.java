@@ -133,6 +133,9 @@ public sealed interface Entry extends Serializable {
    */
   record Tried(Trial trial, long runs, List<String> caveats, List<Alarm> alarms) implements Entry {}
 
+  /** A context with this database has made a trial. */
+  record TriedOn(Schema schema) implements Entry {}
+
   /** A planned trial could not be made. */
   record NotTried(Trial trial, String reason) implements Entry {}
 

@@ -1,4 +1,4 @@
-/** The {@code hunt} command, which finds races with the ordinary tests of a project. */
+/** The {@code hunt} command, which finds races in a Spring Boot project. */
 @NullMarked
 package dev.synod.cli.hunt;
 

@@ -215,7 +215,7 @@ final class Explorer {
       if (vacuity.isPresent()) {
         return new Unfit(vacuity.get());
       }
-      List<Alarm> doubts = ofDoubts(compared.doubts(), alarms);
+      List<Alarm> doubts = ofDoubts(script, compared.doubts(), alarms);
       return new Made(performance.runs(), caveats(script, passed), doubts, stage.usedProcess());
     } catch (AssertionError failure) {
       Alarm alarm =
@@ -223,14 +223,21 @@ final class Explorer {
               ? alarms.of(violation.evidence())
               : alarms.of(failure);
       List<Alarm> all = new ArrayList<>(List.of(alarm));
-      all.addAll(ofDoubts(EarlierDoubts.of(failure), alarms));
+      all.addAll(ofDoubts(script, EarlierDoubts.of(failure), alarms));
       return new Made(performance.runs(), List.of(), all, stage.usedProcess());
     }
   }
 
-  private static List<Alarm> ofDoubts(List<Evidence> doubts, Alarms alarms) {
+  private static List<Alarm> ofDoubts(Script script, List<Evidence> doubts, Alarms alarms) {
     // Two requests that swap their roles show the same doubt.
     Set<Symptom> seen = EnumSet.noneOf(Symptom.class);
+    List<String> names = script.trial().operations().stream().distinct().toList();
+    if (script.trial().hasGeneratedCalls()
+        && names.size() == 1
+        && names.getFirst().startsWith("DELETE ")) {
+      // HTTP defines DELETE as idempotent, so a repetition may succeed if the rows are right.
+      seen.add(Symptom.BOTH_SUCCEED);
+    }
     return doubts.stream()
         .filter(each -> seen.add(each.deviation().symptom()))
         .map(alarms::of)

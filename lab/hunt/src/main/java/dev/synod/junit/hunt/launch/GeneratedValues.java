@@ -43,9 +43,10 @@ final class GeneratedValues {
           Map.entry("ur[li]s?|endpoint|origins?", "http://synod.invalid"),
           Map.entry("mail|from|sender|mail.username", "synod@example.com"),
           Map.entry("password", "Generated-1"),
-          Map.entry("(aes|encrypt).*(key|secret)", KEY.substring(0, 32)),
           Map.entry("days|hours|minutes|pool.size", "30"),
           Map.entry("(expir|validity|ttl|timeout).*|(file|request).size", "3600000"),
+          // A cipher needs a key of an exact length, whereas a signature only needs a long one.
+          Map.entry("(aes|crypt|cipher).*(key|secret)", KEY.substring(0, 32)),
           Map.entry("secret.*|key|token|salt", KEY),
           Map.entry("enabled?|sql", "false"),
           Map.entry("cron", "0 0 0 * * *"),

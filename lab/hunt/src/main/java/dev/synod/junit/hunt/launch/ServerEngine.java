@@ -114,7 +114,8 @@ enum ServerEngine {
             set -- setpriv --reuid=nobody --regid="$(id -g nobody)" --clear-groups
           fi
           "$@" initdb -D data -U postgres -A md5 --pwfile=password -E UTF8 --locale=C -N || exit
-          "$@" postgres -D data -h 127.0.0.1 -p $PORT -k '' -F -N 300 &
+          "$@" postgres -D data -h 127.0.0.1 -p $PORT -k '' -F -N 300 -c jit=off \\
+            -c full_page_writes=off -c synchronous_commit=off &
           signal=QUIT
           """;
     };

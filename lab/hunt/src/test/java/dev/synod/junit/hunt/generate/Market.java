@@ -36,6 +36,7 @@ import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -225,6 +226,13 @@ class Market {
       Purchase order = find(Purchase.class, "id", id);
       require(order.status.equals("ACCEPTED"), HttpStatus.CONFLICT);
       order.status = status;
+    }
+
+    @DeleteMapping("/members/{id}/role")
+    void dismiss(@PathVariable long id) {
+      Member member = find(Member.class, "id", id);
+      require(member.role != null, HttpStatus.NOT_FOUND);
+      member.role = null;
     }
 
     @PostMapping("/vouchers")

@@ -161,6 +161,14 @@ class RequestGeneratorTest {
         .contains("the table refusals, which also logs refused requests");
   }
 
+  @Test
+  void aDeletionThatSucceedsTwiceRaisesNoQuestion() {
+    assertThat(all(Entry.Tried.class))
+        .filteredOn(tried -> tried.trial().title().equals("DELETE /members/{id}/role twice"))
+        .isNotEmpty()
+        .allMatch(tried -> tried.alarms().isEmpty());
+  }
+
   private static String reasonFor(String endpoint) {
     return all(Entry.NotGenerated.class).stream()
         .filter(each -> each.operation().equals(endpoint))

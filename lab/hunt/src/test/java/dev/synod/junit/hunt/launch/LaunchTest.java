@@ -97,6 +97,17 @@ class LaunchTest {
   }
 
   @Test
+  void theTemplateOfAMissingConfigurationIsRead() throws Exception {
+    Files.writeString(
+        folder.resolve("application.yml.example"), "spring.flyway.url: jdbc:sqlserver:" + server);
+
+    Entry.Launched launched = launched(entriesOf(start(folder)));
+
+    assertThat(launched.notes()).contains("The hunt read application.yml.example.");
+    assertThat(launched.failure()).startsWith("it uses jdbc:sqlserver");
+  }
+
+  @Test
   void anotherProductIsDeclined() throws Exception {
     configure("application", "spring.flyway.url=jdbc:sqlserver:" + server);
 

@@ -37,6 +37,8 @@ final class Leaves {
 
   private static final int LARGEST_STEP = 20;
 
+  private static final BigDecimal DISTINCTIVE_ID = BigDecimal.valueOf(1_000_000);
+
   private final Facts facts;
   private final Renaming renaming;
   private final RandomValues random;
@@ -115,7 +117,7 @@ final class Leaves {
     if (random.contains(place.path(), y)) {
       return rename(x, y);
     }
-    Role role = place.role();
+    Role role = roleOf(right, place);
     boolean steady = isSteady(place, y);
     boolean noTime = steady || role.kind() == Role.Kind.KEY || isQuantity(place);
     Instant one = noTime ? null : times.epoch(left);
@@ -139,6 +141,15 @@ final class Leaves {
     return left.compareTo(right) == 0
         ? !integers || role.kind() == Role.Kind.PLAIN
         : role.kind() != Role.Kind.KEY && isRandom(x, y, place);
+  }
+
+  /** A large number that equals a new ID is no coincidence, whatever the name of its place. */
+  private Role roleOf(BigDecimal serial, Place place) {
+    boolean isNewId =
+        place.role().kind() == Role.Kind.PLAIN
+            && serial.compareTo(DISTINCTIVE_ID) >= 0
+            && identifiers.isFree(new Value.Decimal(serial));
+    return isNewId ? Role.POSSIBLE : place.role();
   }
 
   private boolean isSteady(Place place, String serial) {

@@ -176,4 +176,13 @@ class IdMatchingTest {
     assertThat(compare(twins(3), twins(2)))
         .containsExactly("orders id=3: only in this run (customer='ann', quantity=1)");
   }
+
+  @Test
+  void aLargeNewIdIsRenamedInAColumnOfAnyName() {
+    Sketch serial = orders(1_050_000, 1_050_001).has("desk(id*, latest)", 1, 1_050_001);
+    assertThat(compare(orders(1_050_001, 1_050_000).has("desk(id*, latest)", 1, 1_050_000), serial))
+        .isEmpty();
+    assertThat(compare(orders(1_050_001, 1_050_000).has("desk(id*, latest)", 1, 7), serial))
+        .hasSize(1);
+  }
 }

@@ -6,6 +6,7 @@ import dev.synod.junit.hunt.result.Trial;
 import dev.synod.report.html.Words;
 import dev.synod.review.findings.Settings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +98,10 @@ final class ReportText {
   private void printShortReach() {
     Reach reach = report.reach();
     terminal.headline(reach.summary());
-    List<Reach.Missed> missed = reach.missed();
+    List<Reach.Missed> missed =
+        reach.missed().stream()
+            .sorted(Comparator.comparingInt(each -> -each.names().size()))
+            .toList();
     missed.stream()
         .limit(MOST_ITEMS)
         .forEach(each ->

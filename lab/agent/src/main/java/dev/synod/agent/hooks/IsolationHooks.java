@@ -9,6 +9,7 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a guard before any thread acts on something outside the JVM. */
+@SuppressWarnings("EnumOrdinal") // Rewritten classes pass an action as a number.
 public final class IsolationHooks {
 
   /** What a thread is about to do. Each comment names the subject that the guard receives. */

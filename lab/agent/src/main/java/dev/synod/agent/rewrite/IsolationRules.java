@@ -282,6 +282,7 @@ final class IsolationRules {
     return new TypeInsnNode(CHECKCAST, type);
   }
 
+  @SuppressWarnings("EnumOrdinal") // The hooks in the same jar turn the number into the action.
   private static AbstractInsnNode push(Action action) {
     return new LdcInsnNode(action.ordinal());
   }

@@ -138,6 +138,7 @@ final class RequestDraft {
   private Value valueOf(Property property, Position position) {
     return switch (property.shape()) {
       case Shape.Scalar scalar -> scalar(property, scalar.type(), position);
+      case Shape.Constant constant -> new Value.Text(constant.text());
       case Shape.Sequence sequence -> sequence(property, sequence.element(), position);
       case Shape.Struct struct ->
           position.depth() == 0
@@ -150,9 +151,15 @@ final class RequestDraft {
     };
   }
 
-  /** The collections of an entity are usually the inverse sides of relations, and stay empty. */
+  /** The inverse side of a relation and a list of the enclosing type are empty at first. */
   private Value sequence(Property property, Shape element, Position position) {
     boolean inverse =
+        element instanceof Shape.Struct struct
+            && struct
+                .type()
+                .getSimpleName()
+                .equals(position.nouns().stream().findFirst().orElse(""));
+    inverse |=
         property.constraints().has("(One|Many)ToMany") && !property.constraints().isRequired();
     int option = decide(position.path() + "[]", property.name(), 2, Subject.STRUCTURE);
     Value one =

@@ -229,7 +229,12 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
     boolean past = limits.has("Past.*") || name.matches(".*(birth|dob|created).*");
     LocalDate ahead = today.plusDays(3 + 2L * serial);
     LocalDate longAgo = today.minusYears(30).plusDays(serial);
-    DateTimeFormatter formatter = DateTimeFormatter.ofPattern(format, Locale.US);
+    DateTimeFormatter formatter;
+    try {
+      formatter = DateTimeFormatter.ofPattern(format, Locale.US);
+    } catch (IllegalArgumentException ofSimpleDateFormat) {
+      return Stream.of();
+    }
     return Stream.of(
             past ? longAgo : ahead, today.plusDays(1), today, today.minusDays(2), ahead.plusDays(2))
         .map(day -> day.plusDays(format.contains("mm") ? 0 : end).atTime(10 + end, 0))

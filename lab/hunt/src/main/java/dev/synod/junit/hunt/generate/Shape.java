@@ -20,14 +20,12 @@ sealed interface Shape {
     }
   }
 
+  /** A text that is always the same, such as the name of a subtype. */
+  record Constant(String text) implements Shape {}
+
   /** An uploaded file. */
   record Upload() implements Shape {}
 
   /** A field or a parameter, under the name that a client uses. */
-  record Property(String name, Shape shape, Constraints constraints) {
-
-    Property with(Shape other) {
-      return new Property(name, other, constraints);
-    }
-  }
+  record Property(String name, Shape shape, Constraints constraints) {}
 }

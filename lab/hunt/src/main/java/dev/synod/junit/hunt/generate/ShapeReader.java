@@ -6,14 +6,19 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -58,8 +63,11 @@ record ShapeReader(Naming naming, List<String> mapKeys) {
     if (!many && (raw.isEnum() || raw.isArray() || raw.getName().startsWith("java."))) {
       return new Shape.Scalar(raw);
     }
-    if (enclosing.contains(raw) || enclosing.size() >= MAX_DEPTH) {
-      return new Shape.Struct(raw, List.of());
+    // An entity within itself is the inverse of a relation, whereas another type may list its kind.
+    Shape.Struct empty = new Shape.Struct(raw, List.of());
+    if (Collections.frequency(enclosing, raw) > (empty.isEntity() ? 0 : 1)
+        || enclosing.size() >= MAX_DEPTH) {
+      return empty;
     }
     List<Class<?>> path = Stream.concat(enclosing.stream(), Stream.of(raw)).toList();
     if (many) {
@@ -67,7 +75,25 @@ record ShapeReader(Naming naming, List<String> mapKeys) {
           raw.isArray() ? type.getComponentType() : type.asCollection().getGeneric();
       return new Shape.Sequence(read(element, element.toClass() == raw ? path : enclosing));
     }
-    return new Shape.Struct(raw, properties(type, path));
+    return firstSubtype(raw, path).orElseGet(() -> new Shape.Struct(raw, properties(type, path)));
+  }
+
+  /** Returns the first of Jackson's subtypes, with the property that names the subtype. */
+  private Optional<Shape> firstSubtype(Class<?> type, List<Class<?>> path) {
+    MergedAnnotation<?> subtypes =
+        MergedAnnotations.from(type).get("com.fasterxml.jackson.annotation.JsonSubTypes");
+    String key =
+        Constraints.of(type.getAnnotations()).text("JsonTypeInfo", "property").orElse("@type");
+    return subtypes.getValue("value").stream()
+        .flatMap(all -> Arrays.stream((MergedAnnotation<?>[]) all))
+        .findFirst()
+        .map(first -> {
+          Class<?> subtype = first.getClass("value");
+          List<Property> all = new ArrayList<>(properties(ResolvableType.forClass(subtype), path));
+          all.add(
+              new Property(key, new Shape.Constant(first.getString("name")), Constraints.REQUIRED));
+          return new Shape.Struct(subtype, all);
+        });
   }
 
   private List<Property> entries(ResolvableType map) {

@@ -238,7 +238,9 @@ record Reach(
         + services
         + (generated.isEmpty()
             ? ""
-            : " Generated requests reached " + generated.size() + " of the endpoints.");
+            : " Generated requests reached "
+                + generated.size()
+                + " of the endpoints, with made-up data that may miss branches.");
   }
 
   private static String noun(Kind kind) {

@@ -270,6 +270,10 @@ final class Explorer {
     campaign
         .logsIn(script.trial())
         .forEach(table -> caveats.add("the table " + table + ", which also logs refused requests"));
+    if (script.trial().hasGeneratedCalls()) {
+      caveats.add(
+          "the branches that the generated data does not take, such as that of a high limit");
+    }
     if (script.trial().tests().size() > 1) {
       caveats.add(
           "whether two calls from different tests used the same rows; to be sure, make both in one"

@@ -117,6 +117,12 @@ public final class Hunt {
     arrived.add(recorded);
   }
 
+  /** Adds a generated request whose repetition reaches a limit of the application. */
+  public void addAtLimit(Recorded recorded) {
+    campaign.redaction().learn(recorded);
+    planner.addAtLimit(recorded);
+  }
+
   /** Adds a fact that contains no text of the application's data. */
   public void add(Entry fact) {
     campaign.addOnce(fact);

@@ -20,6 +20,8 @@ public record BeanMethod(String bean, Class<?> type, Method method, String name,
   /** What makes the application run a method. */
   public enum Trigger {
     CALL,
+    /** A client of WebSocket, RSocket or GraphQL, whose request has no route of its own. */
+    CLIENT,
     MESSAGE,
     EVENT,
     SCHEDULE
@@ -34,7 +36,7 @@ public record BeanMethod(String bean, Class<?> type, Method method, String name,
   public Operation.Kind kind() {
     return switch (trigger) {
       case CALL -> Operation.Kind.SERVICE;
-      case MESSAGE, EVENT -> Operation.Kind.LISTENER;
+      case CLIENT, MESSAGE, EVENT -> Operation.Kind.LISTENER;
       case SCHEDULE -> Operation.Kind.JOB;
     };
   }

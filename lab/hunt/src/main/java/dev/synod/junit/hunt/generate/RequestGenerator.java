@@ -56,8 +56,10 @@ public final class RequestGenerator {
    * What the generator has learned besides the requests.
    *
    * @param logTables the tables that record attempts, whose rows differ in any race
+   * @param atLimits requests that succeed once more in their state, and then behave differently
    */
-  public record Result(List<Entry.NotGenerated> unreached, Set<String> logTables) {}
+  public record Result(
+      List<Entry.NotGenerated> unreached, Set<String> logTables, List<Recorded> atLimits) {}
 
   private static final System.Logger LOG = System.getLogger(RequestGenerator.class.getName());
   private static final boolean HAS_JPA = ClassUtils.isPresent("jakarta.persistence.Entity", null);
@@ -70,6 +72,7 @@ public final class RequestGenerator {
   private static final int SHORT_SEARCH = 6;
   private static final int LONG_SEARCH = 60;
   private static final int MAX_PREDECESSORS = 8;
+  private static final int MAX_REPETITIONS = 11;
 
   private final LiveApplication application;
   private final Consumer<Recorded> calls;
@@ -77,6 +80,7 @@ public final class RequestGenerator {
   private final List<Route> unreached;
   private final Map<Route, Attempt> failures = new HashMap<>();
   private final List<Attempt> successes = new ArrayList<>();
+  private final List<Recorded> atLimits = new ArrayList<>();
   private final Set<String> filledTables = new HashSet<>();
 
   /** The searches that have been made, each with the rows and clients that it depended on. */
@@ -114,7 +118,7 @@ public final class RequestGenerator {
         add(search(query).find(Choices.FIRST, 2, each -> each.response().reply().succeeded()));
       }
     }
-    return new Result(missing, application.logTables());
+    return new Result(missing, application.logTables(), atLimits);
   }
 
   /**
@@ -128,8 +132,32 @@ public final class RequestGenerator {
         if (!first.response().writes().containsAll(again.response().writes())) {
           add(again);
         }
+        if (again.changedRows()
+            && !again.inserted().isEmpty()
+            && again.response().statements() > 2) {
+          repeatUpToLimit(again);
+        }
       }
     }
+  }
+
+  /** Finds the last repetition before a limit, such as the last loan that a member may have. */
+  private void repeatUpToLimit(Attempt first) {
+    State start = application.state();
+    Attempt last = first;
+    for (int count = 1; count <= MAX_REPETITIONS && !application.isOutOfTime(); count++) {
+      application.keep();
+      Attempt next = application.resend(first, first.client());
+      if (!next.changedRows() || !next.response().writes().equals(last.response().writes())) {
+        // A limit of one needs no special state.
+        if (count > 1) {
+          atLimits.add(Objects.requireNonNull(last.response().recorded()));
+        }
+        break;
+      }
+      last = next;
+    }
+    application.returnTo(start);
   }
 
   private RequestSearch search(Route route) {

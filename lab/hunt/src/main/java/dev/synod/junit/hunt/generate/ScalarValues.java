@@ -40,7 +40,10 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
 
   /** A quantity from which later requests take a part. */
   private static final Pattern SUPPLY =
-      Pattern.compile("stock|balance|capacity|copies|limit|available|initial|inventory|max");
+      Pattern.compile("stock|balance|copies|available|initial|inventory");
+
+  /** A limit, which a few repetitions of a request should reach. */
+  private static final Pattern LIMIT = Pattern.compile("capacity|limit|max");
 
   private static final Pattern END =
       Pattern.compile(
@@ -89,7 +92,8 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
         SUPPLY.matcher(name).find()
             || (name.matches(".*(quantity|qty|count|seats)")
                 && siblings.matches(".*(name|title).*"));
-    int first = name.endsWith("year") ? today.getYear() - 1 : supply ? 100 : 2;
+    int quantity = LIMIT.matcher(name).find() ? 10 : supply ? 100 : 2;
+    int first = name.endsWith("year") ? today.getYear() - 1 : quantity;
     return Stream.of(first, first + 1, 1, 30 + serial, 100, 1_000, 100_000, 0)
         .<Value>map(each -> new Value.Decimal(constraints.clamp(BigDecimal.valueOf(each))))
         .distinct()

@@ -65,6 +65,13 @@ public final class Planner {
     }
   }
 
+  /** Adds the race of a call with itself, in a state in which only one of the two fits a limit. */
+  public void addAtLimit(Recorded recorded) {
+    Call call = recorded.call();
+    Script twice = Scripts.race(recorded, recorded, call, List.of(List.of(call)));
+    offer("at limit " + Traits.path(recorded), Priority.REPETITION, twice, false);
+  }
+
   /** Returns the trials that have been added since the last call. */
   public List<Candidate> take() {
     List<Candidate> fresh = List.copyOf(candidates.values());

@@ -114,7 +114,7 @@ final class BeanCalls {
               Listeners.destinations(
                   invocation.target().method(), recording.context().wiring().context()));
       case SCHEDULE -> new JobCall(invocation);
-      case CALL, EVENT -> new ServiceCall(invocation, published);
+      case CLIENT, CALL, EVENT -> new ServiceCall(invocation, published);
     };
   }
 

@@ -33,6 +33,9 @@ final class EntryPoints {
   private static final String MESSAGE_MAPPING =
       "org.springframework.messaging.handler.annotation.MessageMapping";
 
+  private static final String MUTATION_MAPPING =
+      "org.springframework.graphql.data.method.annotation.MutationMapping";
+
   private final Set<Class<?>> messageListeners = new HashSet<>();
 
   /** The qualified name of each task's method, or of its class if the task is a plain Runnable. */
@@ -73,6 +76,9 @@ final class EntryPoints {
     if (marks.get(MESSAGE_MAPPING).isMetaPresent()
         || (messageListeners.contains(type) && method.getName().equals("onMessage"))) {
       return Trigger.MESSAGE;
+    }
+    if (marks.isPresent(MESSAGE_MAPPING) || marks.isPresent(MUTATION_MAPPING)) {
+      return Trigger.CLIENT;
     }
     if (marks.isPresent(Scheduled.class)
         || BeanMethod.isRecurring(method)

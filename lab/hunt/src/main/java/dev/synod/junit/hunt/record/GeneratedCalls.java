@@ -107,6 +107,7 @@ final class GeneratedCalls {
       RequestGenerator.Result result =
           migrations.enforce(gaps -> new RequestGenerator(target, writes, this::keep).run(queries));
       result.unreached().forEach(hunt::add);
+      result.atLimits().forEach(hunt::addAtLimit);
       hunt.ignoreLogs(result.logTables());
       if (target.isOutOfTime().getAsBoolean()) {
         Hunt.omitted(

@@ -103,6 +103,12 @@ class Market {
     @Id @GeneratedValue Long id;
   }
 
+  @Entity(name = "vouchers")
+  static class Voucher {
+    @Id @GeneratedValue Long id;
+    @ManyToOne Role role;
+  }
+
   record Registration(
       @Email String email,
       @Size(min = 8) String password,
@@ -233,6 +239,17 @@ class Market {
       Member member = find(Member.class, "id", id);
       require(member.role != null, HttpStatus.NOT_FOUND);
       member.role = null;
+    }
+
+    /** Exceeds the limit, but only if one voucher is left. */
+    @PostMapping("/roles/{id}/vouchers")
+    void grant(@PathVariable long id) {
+      Voucher voucher = new Voucher();
+      voucher.role = find(Role.class, "id", id);
+      require(
+          entities.createQuery("select count(v) from vouchers v", Long.class).getSingleResult() < 9,
+          HttpStatus.CONFLICT);
+      entities.persist(voucher);
     }
 
     @PostMapping("/vouchers")

@@ -124,6 +124,7 @@ class RequestGeneratorTest {
         .containsOnly(
             "POST /orders",
             "POST /orders/{id}/decision",
+            "POST /roles/{id}/vouchers",
             "POST /orders and PUT /products/{sku}/image");
   }
 

@@ -145,4 +145,9 @@ class EntryPointsTest {
         .map(Operation::plainName)
         .containsExactly("Stock.take", "PUT /a.b.c({id})", "PUT /a({id})");
   }
+
+  @Test
+  void aHandlerOfWebSocketMessagesIsAnEntryPoint() {
+    assertThat(methods(Marked.class, Trigger.CLIENT)).containsExactly("webSocket");
+  }
 }

@@ -38,6 +38,11 @@ record ApplicationJvm(Application application, List<Path> libraries) {
    */
   ProcessBuilder prepare(TestRun run, Instant deadline, Path directory) throws IOException {
     Path generated = Files.createDirectory(directory.resolve("test-classes"));
+    // The other resources of the tests would replace the application's configuration.
+    Path words = application.module().resolve("src/test/resources/synod-words.properties");
+    if (Files.isRegularFile(words)) {
+      Files.copy(words, generated.resolve("synod-words.properties"));
+    }
     List<Path> classPath = new ArrayList<>(TestJvm.classPath());
     libraries.stream().filter(jar -> !isJarOf(DEVELOPMENT_TOOLS, jar)).forEach(classPath::add);
     classPath.add(generated);

@@ -2,8 +2,9 @@ package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.Reader;
+import java.io.StringReader;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -114,8 +115,8 @@ public enum Vocabulary {
     Map<String, List<String>> entries = new TreeMap<>();
     Arrays.stream(values()).forEach(list -> entries.put(list.key(), new ArrayList<>()));
     for (URL file : files) {
-      try (Reader text = new InputStreamReader(file.openStream(), StandardCharsets.UTF_8)) {
-        addEntries(text, entries);
+      try (InputStream bytes = file.openStream()) {
+        addEntries(new StringReader(decode(bytes.readAllBytes())), entries);
       } catch (IllegalArgumentException invalid) {
         throw new IOException(file + ": " + invalid.getMessage(), invalid);
       }
@@ -126,6 +127,16 @@ public enum Vocabulary {
       patterns.put(list, Pattern.compile("(?iu)" + list.context.replace("%s", any)));
     }
     return patterns;
+  }
+
+  /** Editors on Windows add a byte order mark, and may use UTF-16. */
+  private static String decode(byte[] bytes) {
+    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    if (text.contains("\uFFFD") || text.contains("\0")) {
+      throw new IllegalArgumentException("save the file in UTF-8");
+    }
+    return text.replace("\uFEFF", "");
   }
 
   private static void addEntries(Reader text, Map<String, List<String>> entries)

@@ -1,13 +1,17 @@
 package dev.synod.junit.outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -40,5 +44,21 @@ class VocabularyTest {
         .hasMessageContainingAll("synod-words.properties", "unknown key secrets", "secret,");
     assertThatThrownBy(() -> extendedWith("secret = iban("))
         .hasMessageContainingAll("synod-words.properties", "iban(");
+  }
+
+  @Test
+  void aByteOrderMarkIsAcceptedAndAnotherEncodingIsNamed(@TempDir Path directory)
+      throws IOException {
+    Path file = directory.resolve("synod-words.properties");
+    try (var loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, null)) {
+      for (Charset encoding : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+        Files.writeString(file, "\uFEFFlock = sperre\r\n", encoding);
+        assertThat("sperre").matches(Vocabulary.read(loader).get(Vocabulary.LOCK));
+      }
+      Files.writeString(file, "lock = verrouillé", StandardCharsets.ISO_8859_1);
+      assertThatIOException()
+          .isThrownBy(() -> Vocabulary.read(loader))
+          .withMessageEndingWith("save the file in UTF-8");
+    }
   }
 }

@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -45,6 +46,22 @@ public final class Route {
 
     /** Those of a mapping that accepts any request. */
     public static final Conditions NONE = new Conditions(List.of(), List.of());
+
+    /** Reads the expressions of a mapping, such as {@code action=cancel}. */
+    public static Conditions of(
+        Collection<?> consumed, Collection<?> parameters, Collection<?> headers) {
+      return new Conditions(
+          consumed.stream().map(Object::toString).toList(),
+          Stream.concat(demanded(Source.QUERY, parameters), demanded(Source.HEADER, headers))
+              .toList());
+    }
+
+    private static Stream<Input> demanded(Source source, Collection<?> expressions) {
+      return expressions.stream()
+          .map(each -> each.toString().split("=", 2))
+          .filter(parts -> !parts[0].contains("!"))
+          .map(parts -> new Input(source, parts[0], parts.length > 1 ? parts[1] : "1"));
+    }
   }
 
   private Route(

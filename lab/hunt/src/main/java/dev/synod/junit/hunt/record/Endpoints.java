@@ -36,7 +36,9 @@ final class Endpoints {
             verbs.addAll(common == null ? List.of() : List.of(common.method()));
             String path = "/" + (common == null ? "" : pathOf(common)) + pathOf(own);
             String route = properties.resolvePlaceholders(path).replaceAll("/+", "/");
-            var conditions = new Route.Conditions(List.of(own.consumes()), List.of());
+            var conditions =
+                Route.Conditions.of(
+                    List.of(own.consumes()), List.of(own.params()), List.of(own.headers()));
             for (String verb : namesOf(verbs)) {
               Route found =
                   Route.of(verb + " " + route, route, type, method, conditions, properties);

@@ -1,8 +1,6 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.generate.Route;
-import dev.synod.junit.hunt.result.Operation.Input;
-import dev.synod.junit.hunt.result.Operation.Source;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -10,15 +8,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.AntPathMatcher;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerMapping;
-import org.springframework.web.servlet.mvc.condition.NameValueExpression;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
@@ -59,14 +54,10 @@ final class Routes {
       ConfigurableApplicationContext context) {
     Method method = handler.getMethod();
     var conditions =
-        new Route.Conditions(
-            info.getConsumesCondition().getConsumableMediaTypes().stream()
-                .map(Object::toString)
-                .toList(),
-            Stream.concat(
-                    demanded(Source.QUERY, info.getParamsCondition().getExpressions()),
-                    demanded(Source.HEADER, info.getHeadersCondition().getExpressions()))
-                .toList());
+        Route.Conditions.of(
+            info.getConsumesCondition().getConsumableMediaTypes(),
+            info.getParamsCondition().getExpressions(),
+            info.getHeadersCondition().getExpressions());
     String name = nameOf(verb, info, method, context);
     return new Endpoint(
         Route.of(
@@ -77,14 +68,6 @@ final class Routes {
             conditions,
             context.getEnvironment()),
         Places.of(method));
-  }
-
-  private static Stream<Input> demanded(
-      Source source, Set<NameValueExpression<String>> conditions) {
-    return conditions.stream()
-        .filter(each -> !each.isNegated())
-        .map(each ->
-            new Input(source, each.getName(), Objects.requireNonNullElse(each.getValue(), "1")));
   }
 
   private static List<RequestMappingHandlerMapping> mappings(

@@ -93,21 +93,34 @@ final class Orders {
     extend(
         List.of(),
         operations.stream().sorted(Comparator.comparingLong(each -> each.endNanos)).toList(),
+        true,
         orders);
     return orders;
   }
 
+  /** Returns the orders in which a request may also follow one that started after its response. */
+  static List<List<String>> withoutPrecedence(Observation run) {
+    List<List<String>> orders = new ArrayList<>();
+    extend(List.of(), run.operations(), false, orders);
+    return orders;
+  }
+
   private static void extend(
-      List<String> begun, List<ObservedOperation> rest, List<List<String>> orders) {
+      List<String> begun,
+      List<ObservedOperation> rest,
+      boolean precedence,
+      List<List<String>> orders) {
     if (rest.isEmpty()) {
       orders.add(begun);
     }
     for (ObservedOperation next : rest) {
-      boolean ready = rest.stream().noneMatch(other -> next.predecessors.contains(other.name));
+      boolean ready =
+          !precedence || rest.stream().noneMatch(other -> next.predecessors.contains(other.name));
       if (ready && orders.size() <= MOST_ORDERS) {
         extend(
             Stream.concat(begun.stream(), Stream.of(next.name)).toList(),
             rest.stream().filter(other -> !other.equals(next)).toList(),
+            precedence,
             orders);
       }
     }

@@ -125,11 +125,11 @@ public final class SerialCheck {
         }
       }
     }
+    boolean async = found.isViolation() && mayHaveOvertaken(run, seed);
     // A job may run before or after a request, so overtaking a job can explain any difference.
-    if (!run.racedJobs() && isLasting(found, run, serial)) {
+    if (async && !run.racedJobs() && isLasting(found, run, serial) && !tookEffectLate(run, seed)) {
       return verdict;
     }
-    boolean async = found.isViolation() && mayHaveOvertaken(run, seed);
     if (async || (found.isViolation() && run.racedJobs())) {
       Verdict overtaking = verdict(run, seed, Timing.OVERTAKING, true);
       if (overtaking instanceof Verdict.Serial && !async) {
@@ -156,6 +156,16 @@ public final class SerialCheck {
         unrepeatableEffects(run.outcome()) > unrepeatableEffects(outcomes.getFirst());
     return found.symptom().isWrongData()
         && (moreEffects || (wrongRows && !Unfinished.isMarked(run.outcome(), outcomes)));
+  }
+
+  /**
+   * Returns whether the rows and effects are those of some order of the whole requests. A request
+   * with asynchronous work may take effect after its response, and so after a later request.
+   */
+  private boolean tookEffectLate(Observation run, long seed) {
+    return new Judge(run, order -> references.of(new Script(run, order, Timing.PROMPT), seed, true))
+        .compareUntilEqual(Orders.withoutPrecedence(run)).stream()
+            .anyMatch(order -> order.ofData().isEmpty());
   }
 
   private static long unrepeatableEffects(Outcome outcome) {

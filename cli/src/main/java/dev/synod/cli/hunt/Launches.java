@@ -23,7 +23,7 @@ final class Launches {
 
   private static final String TOO_LATE = "the hunt ended before it started; raise --budget.";
   private static final String ADVICE =
-      "Pass the properties or the profile that it needs, as in -- -Dname=value"
+      "If properties or a profile can change that, pass them, as in -- -Dname=value"
           + " -Dspring.profiles.active=dev.";
 
   private final Build build;

@@ -117,10 +117,10 @@ public final class Hunt {
     arrived.add(recorded);
   }
 
-  /** Adds a generated request whose repetition reaches a limit of the application. */
-  public void addAtLimit(Recorded recorded) {
+  /** Adds a generated request that is to meet itself in a further state, such as at a limit. */
+  public void addRepetition(Recorded recorded) {
     campaign.redaction().learn(recorded);
-    planner.addAtLimit(recorded);
+    planner.addRepetition(recorded);
   }
 
   /** Adds a fact that contains no text of the application's data. */

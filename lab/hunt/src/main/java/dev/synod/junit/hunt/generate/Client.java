@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
@@ -33,6 +34,17 @@ record Client(
     return new Client(account, authorization, user, Map.of(), Map.of(), Map.of());
   }
 
+  /** Returns this client with its token in the forms that applications use in place of Bearer. */
+  List<Client> withOtherSchemes() {
+    String bearer = authorization;
+    return bearer == null
+        ? List.of()
+        : Stream.of("Token ", "")
+            .map(scheme -> bearer.replace("Bearer ", scheme))
+            .map(header -> new Client(account, header, user, cookies, session, received))
+            .toList();
+  }
+
   List<Call.Field> headers() {
     List<Call.Field> headers = new ArrayList<>();
     if (authorization != null) {
@@ -45,7 +57,8 @@ record Client(
 
   Visit visit() {
     return new Visit(
-        new Visit.Server("http", "localhost", 80, false, "127.0.0.1"),
+        // An application may redirect each request that is not secure.
+        new Visit.Server("https", "localhost", 443, true, "127.0.0.1"),
         "",
         null,
         ThreadContext.EMPTY,

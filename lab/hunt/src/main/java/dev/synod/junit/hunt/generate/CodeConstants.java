@@ -28,6 +28,9 @@ final class CodeConstants {
 
   private static final int MAX_METHODS = 40;
   private static final Pattern WORD = Pattern.compile("[A-Za-z][\\w:.-]{1,39}");
+  private static final Pattern WRITE =
+      Pattern.compile(
+          "(Repository|EntityManager|JdbcTemplate)\\.(save|persist|insert|update|delete|remove)");
   private static final Pattern QUOTED = Pattern.compile("['\"]([^'\"]+)['\"]");
 
   /** All methods of a class that have one name, with their lambdas. */
@@ -39,6 +42,8 @@ final class CodeConstants {
   private final Set<String> roles = new LinkedHashSet<>();
   private final List<Callee> callees = new ArrayList<>();
   private final Function<Class<?>, List<Class<?>>> implementations;
+
+  private boolean callsWrite;
 
   private CodeConstants(Function<Class<?>, List<Class<?>>> implementations) {
     this.implementations = implementations;
@@ -77,6 +82,11 @@ final class CodeConstants {
   /** Returns the one-word texts and the names of enum constants. */
   List<String> words() {
     return words.stream().filter(each -> !mapKeys.contains(each)).toList();
+  }
+
+  /** Returns whether the methods call a repository or a template to change rows. */
+  boolean callsWrite() {
+    return callsWrite;
   }
 
   List<String> mapKeys() {
@@ -167,6 +177,7 @@ final class CodeConstants {
     public void visitMethodInsn(
         int opcode, String owner, String name, String descriptor, boolean ofInterface) {
       follow(owner.replace('/', '.'), name);
+      callsWrite |= WRITE.matcher(owner + "." + name).find();
       if (descriptor.startsWith("()") || arguments.isEmpty()) {
         return;
       }

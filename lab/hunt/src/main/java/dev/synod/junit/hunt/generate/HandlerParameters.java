@@ -6,6 +6,7 @@ import dev.synod.junit.hunt.generate.ShapeReader.Naming;
 import dev.synod.junit.hunt.result.Operation.Source;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,18 +55,19 @@ final class HandlerParameters {
   /** Returns nothing for a parameter that the framework supplies, such as the user or the model. */
   private static Optional<Source> sourceOf(ResolvableType shape, Constraints annotations) {
     Class<?> type = shape.toClass();
-    if (annotations.has("RequestBody") || HttpEntity.class.isAssignableFrom(type)) {
+    if (annotations.has("RequestPart") || shape.toString().contains(".MultipartFile")) {
+      return Optional.of(Source.PART);
+    } else if (annotations.has("RequestBody") || HttpEntity.class.isAssignableFrom(type)) {
       return Optional.of(Source.BODY);
     } else if (annotations.has("PathVariable")) {
       return Optional.of(Source.PATH);
     } else if (annotations.has("RequestHeader")) {
       return Optional.of(Source.HEADER).filter(unused -> !Map.class.isAssignableFrom(type));
-    } else if (annotations.has("RequestPart") || shape.toString().contains(".MultipartFile")) {
-      return Optional.of(Source.PART);
     }
     boolean supplied =
         annotations.has(".*(Principal|User|SecurityContext)|CookieValue|(Session|Request)Attribute")
             || type == Locale.class
+            || Principal.class.isAssignableFrom(type)
             || (!BeanUtils.isSimpleProperty(type) && isOfFramework(type));
     return annotations.has("RequestParam|ModelAttribute") || !supplied
         ? Optional.of(Source.QUERY)

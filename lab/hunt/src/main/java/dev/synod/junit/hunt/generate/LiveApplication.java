@@ -220,6 +220,13 @@ final class LiveApplication {
         .orElse(List.of());
   }
 
+  boolean callsWrite(Route route) {
+    return route
+        .handler()
+        .filter(it -> CodeConstants.reachableFrom(it, this::implementationsOf).callsWrite())
+        .isPresent();
+  }
+
   private List<Class<?>> implementationsOf(Class<?> type) {
     if (!target.isOwn().test(type)) {
       return List.of();

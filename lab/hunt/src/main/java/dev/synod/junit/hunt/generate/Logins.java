@@ -156,6 +156,7 @@ final class Logins {
         .or(() -> security.flatMap(users -> users.withOwnRoles(account)))
         .ifPresent(ordinary::add);
     if (accounts <= 2) {
+      client.ifPresent(each -> others.addAll(others.size() - 1, each.withOtherSchemes()));
       security.ifPresent(users -> others.addAll(others.size() - 1, users.withAllRoles(account)));
     }
   }

@@ -56,10 +56,10 @@ public final class RequestGenerator {
    * What the generator has learned besides the requests.
    *
    * @param logTables the tables that record attempts, whose rows differ in any race
-   * @param atLimits requests that succeed once more in their state, and then behave differently
+   * @param repetitions requests that are to meet themselves in a further state, such as at a limit
    */
   public record Result(
-      List<Entry.NotGenerated> unreached, Set<String> logTables, List<Recorded> atLimits) {}
+      List<Entry.NotGenerated> unreached, Set<String> logTables, List<Recorded> repetitions) {}
 
   private static final System.Logger LOG = System.getLogger(RequestGenerator.class.getName());
   private static final boolean HAS_JPA = ClassUtils.isPresent("jakarta.persistence.Entity", null);
@@ -80,7 +80,7 @@ public final class RequestGenerator {
   private final List<Route> unreached;
   private final Map<Route, Attempt> failures = new HashMap<>();
   private final List<Attempt> successes = new ArrayList<>();
-  private final List<Recorded> atLimits = new ArrayList<>();
+  private final List<Recorded> repetitions = new ArrayList<>();
   private final Set<String> filledTables = new HashSet<>();
 
   /** The searches that have been made, each with the rows and clients that it depended on. */
@@ -102,9 +102,11 @@ public final class RequestGenerator {
   /**
    * Generates the requests.
    *
-   * @param queries the other routes, which are tried briefly because a GET may count its views
+   * @param queries the GET routes. Each is tried briefly, or like a write if its code calls one.
    */
   public Result run(List<Route> queries) {
+    List<Route> commands = queries.stream().filter(application::callsWrite).toList();
+    unreached.addAll(commands);
     do {
       logins.logInNewAccounts();
     } while (round(SHORT_SEARCH)
@@ -114,11 +116,11 @@ public final class RequestGenerator {
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
     repeatOnAllRows();
     for (Route query : queries) {
-      if (!application.isOutOfTime()) {
+      if (!commands.contains(query) && !application.isOutOfTime()) {
         add(search(query).find(Choices.FIRST, 2, each -> each.response().reply().succeeded()));
       }
     }
-    return new Result(missing, application.logTables(), atLimits);
+    return new Result(missing, application.logTables(), repetitions);
   }
 
   /**
@@ -128,7 +130,17 @@ public final class RequestGenerator {
     Set<Route> repeated = new HashSet<>();
     for (Attempt first : successes) {
       if (repeated.add(first.route()) && !application.isOutOfTime()) {
-        Attempt again = search(first.route()).find(first.choices(), 1, Attempt::changedRows);
+        // The first request may have left out a reference for which there was no row yet.
+        boolean lackedRow = first.draft().refersToEmptyTable();
+        Attempt again =
+            search(first.route())
+                .find(
+                    lackedRow ? Choices.FIRST : first.choices(),
+                    lackedRow ? SHORT_SEARCH : 1,
+                    Attempt::changedRows);
+        if (lackedRow) {
+          addRepetition(again);
+        }
         if (!first.response().writes().containsAll(again.response().writes())) {
           add(again);
         }
@@ -138,6 +150,12 @@ public final class RequestGenerator {
           repeatUpToLimit(again);
         }
       }
+    }
+  }
+
+  private void addRepetition(Attempt attempt) {
+    if (attempt.changedRows()) {
+      repetitions.add(Objects.requireNonNull(attempt.response().recorded()));
     }
   }
 
@@ -151,7 +169,7 @@ public final class RequestGenerator {
       if (!next.changedRows() || !next.response().writes().equals(last.response().writes())) {
         // A limit of one needs no special state.
         if (count > 1) {
-          atLimits.add(Objects.requireNonNull(last.response().recorded()));
+          addRepetition(last);
         }
         break;
       }

@@ -65,11 +65,15 @@ public final class Planner {
     }
   }
 
-  /** Adds the race of a call with itself, in a state in which only one of the two fits a limit. */
-  public void addAtLimit(Recorded recorded) {
+  /** Adds the race of a call with itself, even if its path has such a trial in another state. */
+  public void addRepetition(Recorded recorded) {
     Call call = recorded.call();
     Script twice = Scripts.race(recorded, recorded, call, List.of(List.of(call)));
-    offer("at limit " + Traits.path(recorded), Priority.REPETITION, twice, false);
+    offer(
+        "twice " + Traits.path(recorded) + " at " + recorded.before().time(),
+        Priority.REPETITION,
+        twice,
+        false);
   }
 
   /** Returns the trials that have been added since the last call. */

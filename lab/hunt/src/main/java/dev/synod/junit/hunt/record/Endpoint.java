@@ -27,13 +27,16 @@ record Endpoint(Route route, @Nullable Place place) {
   static List<Operation> operations(List<Endpoint> endpoints) {
     return endpoints.stream()
         .filter(Endpoint::mayWrite)
-        .map(it ->
-            new Operation(Operation.Kind.ENDPOINT, it.route.name(), it.place, it.route.examples()))
+        .map(Endpoint::operation)
         .sorted(Comparator.comparing(Operation::name))
         .toList();
   }
 
   boolean mayWrite() {
     return WRITES.contains(route.method()) || COMMAND.matcher(route.path()).matches();
+  }
+
+  Operation operation() {
+    return new Operation(Operation.Kind.ENDPOINT, route.name(), place, route.examples());
   }
 }

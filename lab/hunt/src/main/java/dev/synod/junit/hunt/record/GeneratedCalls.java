@@ -72,7 +72,9 @@ final class GeneratedCalls {
         Isolation.obstacle(beans)
             .ifPresentOrElse(
                 reason -> Hunt.omitted(SUBJECT, reason),
-                () -> new GeneratedCalls(context, hunt, testClass).generate(writes, queries));
+                () ->
+                    new GeneratedCalls(context, hunt, testClass)
+                        .generate(writes, queries, endpoints));
       }
     } catch (Obstacle.Met met) {
       Hunt.omitted(SUBJECT, met.obstacle().reason());
@@ -85,7 +87,7 @@ final class GeneratedCalls {
     }
   }
 
-  private void generate(List<Route> writes, List<Route> queries) {
+  private void generate(List<Route> writes, List<Route> queries, List<Endpoint> endpoints) {
     SimulatedApplication application = context.application();
     MigratedSchema migrations = hunt.migrations();
     State ofTests = application.capture();
@@ -107,7 +109,8 @@ final class GeneratedCalls {
       RequestGenerator.Result result =
           migrations.enforce(gaps -> new RequestGenerator(target, writes, this::keep).run(queries));
       result.unreached().forEach(hunt::add);
-      result.atLimits().forEach(hunt::addAtLimit);
+      declareUnreached(endpoints, result.unreached());
+      result.repetitions().forEach(hunt::addRepetition);
       hunt.ignoreLogs(result.logTables());
       if (target.isOutOfTime().getAsBoolean()) {
         Hunt.omitted(
@@ -121,6 +124,16 @@ final class GeneratedCalls {
         application.restore(ofTests, ofTests.databases());
       }
     }
+  }
+
+  /** Makes the GET routes whose writes were not reached count against the reach. */
+  private void declareUnreached(List<Endpoint> endpoints, List<Entry.NotGenerated> unreached) {
+    List<String> names = unreached.stream().map(Entry.NotGenerated::operation).toList();
+    hunt.declare(
+        endpoints.stream()
+            .filter(each -> !each.mayWrite() && names.contains(each.route().name()))
+            .map(Endpoint::operation)
+            .toList());
   }
 
   private static long tablesWithRows(State state) {

@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
@@ -38,6 +39,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -132,7 +134,8 @@ class Market {
 
   @Bean
   SecurityFilterChain security(HttpSecurity http) throws Exception {
-    return http.authorizeHttpRequests(rules ->
+    return http.redirectToHttps(Customizer.withDefaults())
+        .authorizeHttpRequests(rules ->
             rules
                 .requestMatchers("/products/**")
                 .hasRole(Title.MANAGER.name())
@@ -252,7 +255,7 @@ class Market {
       entities.persist(voucher);
     }
 
-    @PostMapping("/vouchers")
+    @GetMapping("/vouchers")
     void redeem(@RequestParam String code) {
       require(code.hashCode() == 7, HttpStatus.BAD_REQUEST);
       entities.persist(new Product());

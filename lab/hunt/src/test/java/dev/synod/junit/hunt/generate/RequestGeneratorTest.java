@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.EntryReader;
+import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
@@ -130,7 +131,11 @@ class RequestGeneratorTest {
 
   @Test
   void anUnreachedEndpointIsNamedWithTheLineThatRefusedTheRequests() {
-    assertThat(reasonFor("POST /vouchers")).contains("ResponseStatusException at Market.java:");
+    assertThat(all(Entry.Declared.class))
+        .flatMap(Entry.Declared::operations)
+        .extracting(Operation::name)
+        .contains("GET /vouchers");
+    assertThat(reasonFor("GET /vouchers")).contains("ResponseStatusException at Market.java:");
   }
 
   @Test

@@ -82,11 +82,13 @@ record Finding(List<String> ids, List<Sighting> sightings, @Nullable String acce
     return new Finding(ids, sightings, reason);
   }
 
-  /** The titles of its trials, beginning with that of the example. */
+  /** The titles of its trials, beginning with that of the example. Lesser alarms are marked. */
   List<String> trials() {
+    List<String> certain = leading(sightings).stream().map(each -> each.trial().title()).toList();
     return Stream.concat(Stream.of(example()), sightings.stream())
         .map(each -> each.trial().title())
         .distinct()
+        .map(title -> certain.contains(title) ? title : title + " (only related)")
         .toList();
   }
 

@@ -113,6 +113,7 @@ public final class RequestGenerator {
         || round(LONG_SEARCH)
         || roundAfterPredecessors()
         || fillEmptyTable());
+    unreached.removeIf(route -> commands.contains(route) && hasOnlyLogged(route));
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
     repeatOnAllRows();
     for (Route query : queries) {
@@ -176,6 +177,15 @@ public final class RequestGenerator {
       last = next;
     }
     application.returnTo(start);
+  }
+
+  /** Returns whether the write in a route's code has turned out to be that of a log. */
+  private boolean hasOnlyLogged(Route route) {
+    Attempt best = failures.get(route);
+    return best != null
+        && best.response().reply().succeeded()
+        && !best.response().writes().isEmpty()
+        && application.logTables().containsAll(best.response().writes());
   }
 
   private RequestSearch search(Route route) {

@@ -118,6 +118,8 @@ public record Response(
       return "were denied " + blocked.getFirst();
     } else if (!rejectedFields().isEmpty()) {
       return "had no valid value for " + String.join(", ", rejectedFields());
+    } else if (failure == null && progress() == Progress.STOPPED_BY_FILTER) {
+      return "got " + reply().summary() + " before they reached the handler";
     } else if (failure == null) {
       return "got " + reply().summary() + (reply().succeeded() ? ", and changed no row" : "");
     }

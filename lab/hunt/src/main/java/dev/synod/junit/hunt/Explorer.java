@@ -273,6 +273,9 @@ final class Explorer {
     if (script.trial().hasGeneratedCalls()) {
       caveats.add(
           "the branches that the generated data does not take, such as that of a high limit");
+      caveats.add(
+          "whether a client that a test has started queues data of generated requests, and later"
+              + " sends it to a server on this machine");
     }
     if (script.trial().tests().size() > 1) {
       caveats.add(

@@ -81,7 +81,10 @@ public interface StoredDispatchContract {
 
       recurring.enqueueDue();
 
-      List<ScheduleStatus> schedules = ScheduleOperator.over(tasks()).list();
+      List<ScheduleStatus> schedules =
+          ScheduleOperator.over(tasks()).list().stream()
+              .filter(schedule -> !schedule.name().equals("billing")) // See StoredPayloads.
+              .toList();
       assertThat(schedules)
           .extracting(ScheduleStatus::name)
           .containsExactly("nightly", "reports/due", "reports/future");

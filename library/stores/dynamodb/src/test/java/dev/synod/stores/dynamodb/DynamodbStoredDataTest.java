@@ -104,6 +104,14 @@ class DynamodbStoredDataTest {
     }
   }
 
+  @Nested
+  class Releaseedf431041 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-edf431041.tsv";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

@@ -4,6 +4,8 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredDispatch;
 import dev.synod.patterns.conformance.StoredDispatchContract;
+import dev.synod.patterns.conformance.StoredPayloads;
+import dev.synod.patterns.conformance.StoredPayloadsContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -113,6 +115,14 @@ class H2StoredDataTest {
     }
   }
 
+  @Nested
+  class Releaseedf431041 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-edf431041.mv.db.gz";
+    }
+  }
+
   /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
@@ -173,8 +183,25 @@ class H2StoredDataTest {
   }
 
   @Nested
+  class Tasksedf431041 extends Tasks0a254c921 implements StoredPayloadsContract {
+    @Override
+    String recording() {
+      return "tasks-1-edf431041.mv.db.gz";
+    }
+  }
+
+  @Nested
   @Integration
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  @Nested
+  @Integration
+  class Tasksedf431041AfterTheScripts extends Tasksedf431041 {
     @Override
     void upgrade() {
       createSchemas();
@@ -195,6 +222,7 @@ class H2StoredDataTest {
         Connection connection = database().getConnection()) {
       StoredTasks.write(store, tasks);
       StoredDispatch.write(tasks);
+      StoredPayloads.write(tasks);
       StoredDispatch.moveToTheFuture(connection);
       StoredTasks.moveToTheFuture(connection);
     }

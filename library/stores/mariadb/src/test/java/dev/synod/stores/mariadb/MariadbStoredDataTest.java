@@ -6,6 +6,8 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredDispatch;
 import dev.synod.patterns.conformance.StoredDispatchContract;
+import dev.synod.patterns.conformance.StoredPayloads;
+import dev.synod.patterns.conformance.StoredPayloadsContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -128,10 +130,26 @@ class MariadbStoredDataTest {
   }
 
   @Nested
+  class Releaseedf431041 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-edf431041.sql";
+    }
+  }
+
+  @Nested
   class Release0a254c921AfterTheScript extends Release43871858AfterTheScript {
     @Override
     String recording() {
       return "format-1-0a254c921.sql";
+    }
+  }
+
+  @Nested
+  class Releaseedf431041AfterTheScript extends Release43871858AfterTheScript {
+    @Override
+    String recording() {
+      return "format-1-edf431041.sql";
     }
   }
 
@@ -194,7 +212,23 @@ class MariadbStoredDataTest {
   }
 
   @Nested
+  class Tasksedf431041 extends Tasks0a254c921 implements StoredPayloadsContract {
+    @Override
+    String recording() {
+      return "tasks-1-edf431041.sql";
+    }
+  }
+
+  @Nested
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  @Nested
+  class Tasksedf431041AfterTheScripts extends Tasksedf431041 {
     @Override
     void upgrade() {
       createSchemas();
@@ -221,6 +255,7 @@ class MariadbStoredDataTest {
         Connection connection = connections.getConnection()) {
       StoredTasks.write(store, tasks);
       StoredDispatch.write(tasks);
+      StoredPayloads.write(tasks);
       StoredDispatch.moveToTheFuture(connection);
       StoredTasks.moveToTheFuture(connection);
       StringBuilder dump =

@@ -79,6 +79,14 @@ class MongodbStoredDataTest {
     }
   }
 
+  @Nested
+  class Releaseedf431041 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-edf431041.jsonl";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

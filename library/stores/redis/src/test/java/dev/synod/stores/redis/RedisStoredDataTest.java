@@ -110,6 +110,14 @@ class RedisStoredDataTest {
     }
   }
 
+  @Nested
+  class Releaseedf431041 extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-edf431041.txt";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

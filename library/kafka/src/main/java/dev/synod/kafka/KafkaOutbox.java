@@ -4,6 +4,7 @@ import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.patterns.work.StrictMode;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Duration;
@@ -130,7 +131,8 @@ public final class KafkaOutbox<K, V> implements AutoCloseable {
    *     so that consumers can use it as an idempotency key
    * @return false if a record with this ID is already stored; this one is then not sent
    * @throws IllegalArgumentException if the ID or the topic name is invalid, the record exceeds
-   *     1,000,000 bytes or {@code max.request.size}, or the ID is in use for another topic or key
+   *     1,000,000 bytes or {@code max.request.size}, or the ID is in use for another topic or key;
+   *     with {@code synod.strict=true}, also for another value
    * @throws org.apache.kafka.common.errors.SerializationException if a serializer fails
    */
   public boolean send(String id, ProducerRecord<K, V> record) {
@@ -149,7 +151,7 @@ public final class KafkaOutbox<K, V> implements AutoCloseable {
 
   /**
    * Detects an ID that names an entity and not an event. A repeated event can have another value,
-   * such as a newer time, so a different value alone is not an error.
+   * such as a newer time, so a different value alone is an error only in strict mode.
    */
   private static void compare(
       String id, ProducerRecord<byte[], byte[]> first, ProducerRecord<byte[], byte[]> second) {
@@ -160,12 +162,14 @@ public final class KafkaOutbox<K, V> implements AutoCloseable {
               + " give each record its own ID");
     }
     if (!Arrays.equals(first.value(), second.value())) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "A record for topic ''{0}'' is not sent, because its ID ''{1}'' is in use for a record"
-              + " with another value. Give each event its own ID.",
-          second.topic(),
-          id);
+      String loss =
+          ("A record for topic '%s' is not sent, because its ID '%s' is in use for a record with"
+                  + " another value. Give each event its own ID.")
+              .formatted(second.topic(), id);
+      if (StrictMode.isEnabled()) {
+        throw new IllegalArgumentException(loss);
+      }
+      LOG.log(System.Logger.Level.WARNING, loss);
     }
   }
 
@@ -245,7 +249,8 @@ public final class KafkaOutbox<K, V> implements AutoCloseable {
      */
     public <K, V> KafkaOutbox<K, V> build() {
       ProducerSettings settings = ProducerSettings.of(config);
-      Tasks<ProducerRecord<byte[], byte[]>> tasks = queues.of(queue, StoredRecords.CODEC);
+      Tasks<ProducerRecord<byte[], byte[]>> tasks =
+          queues.of(queue, StoredRecords.CODEC).withoutRunIds();
       List<Runnable> closers = new ArrayList<>();
       RecordSerializer<K, V> serializer =
           new RecordSerializer<>(

@@ -17,7 +17,7 @@ class Mails {
 
   @Bean
   Tasks<Mail> mailQueue(TaskQueues queues) {
-    return queues.of("mail", Mail.class, (mail, task) -> send(mail, task.idempotencyKey()));
+    return queues.of("mail", Mail.class, (mail, task) -> send(mail, task.uniqueKey()));
   }
 
   /** A task can run twice, so the mail server needs the key to discard the duplicate. */

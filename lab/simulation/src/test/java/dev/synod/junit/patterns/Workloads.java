@@ -148,7 +148,7 @@ final class Workloads {
             "shop",
             self ->
                 TaskQueues.over(store)
-                    .of("mail", Order.class, (order, task) -> mailer.apply(task.idempotencyKey())));
+                    .of("mail", Order.class, (order, task) -> mailer.apply(task.uniqueKey())));
     Request<Boolean> order =
         shop.request(
             "order",

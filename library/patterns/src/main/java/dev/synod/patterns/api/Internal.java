@@ -9,12 +9,22 @@ import java.lang.annotation.Target;
 /**
  * Indicates that an element is public only so that other Synod packages can use it. Applications
  * should not depend on it: it is not covered by the guides, and its behavior can change in any
- * release. The signatures of released elements are not removed, so existing programs still link.
+ * release.
+ *
+ * <p>The elements that existed at commit edf431041 keep their signatures, so existing programs
+ * still link. Elements that were added later promise nothing: any release can change or remove
+ * them, and they are left out of the recordings of public signatures.
  *
  * <p>The pattern library, the stores and the Spring Boot starter use this annotation instead of its
  * counterpart in {@code synod-core}, on which they do not depend.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.PACKAGE, ElementType.TYPE, ElementType.CONSTRUCTOR, ElementType.METHOD})
+@Target({
+  ElementType.PACKAGE,
+  ElementType.TYPE,
+  ElementType.CONSTRUCTOR,
+  ElementType.METHOD,
+  ElementType.FIELD
+})
 public @interface Internal {}

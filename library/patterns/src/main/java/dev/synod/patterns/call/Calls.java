@@ -1,5 +1,6 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.call.CallEvent.Kind;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.work.UnitOfWork;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Calls {
 
   private final Policy policy;
+  private final KeyPolicy keys;
   private final int maxAttempts;
   private final @Nullable Hedge hedge;
   private final boolean inOwnThreads;
@@ -32,11 +34,13 @@ public final class Calls {
 
   Calls(
       Policy policy,
+      KeyPolicy keys,
       int maxAttempts,
       @Nullable Hedge hedge,
       boolean inOwnThreads,
       ClientRetryWarning clientRetries) {
     this.policy = policy;
+    this.keys = keys;
     this.maxAttempts = maxAttempts;
     this.hedge = hedge;
     this.inOwnThreads = inOwnThreads;
@@ -90,13 +94,33 @@ public final class Calls {
    * Makes a call with retries, sending the same idempotency key with every attempt. Use this method
    * for non-idempotent operations on a service that supports idempotency keys.
    *
+   * <p>Once a request with the key may have arrived, in this call or in an earlier attempt of the
+   * task or saga step, an error such as status 409 does not show that the operation has failed.
+   * Pass each response to {@link HttpCalls#requireAvailable}, which recognizes these errors.
+   *
    * @param key a key that is unique to this request: either the client's key or a random one
    * @throws DeadlineExceededException if the deadline is exceeded; the call may have taken effect
-   * @throws CallRefusedException if the call is rejected without being sent
+   * @throws CallRefusedException if the call is rejected, and no request with the key can have
+   *     arrived; if one can, an {@link java.io.UncheckedIOException} is thrown instead
+   * @throws IllegalArgumentException if the {@linkplain CallsBuilder#keyLifetime key may have
+   *     expired}
    */
   public <T extends @Nullable Object, X extends Exception> T keyed(
       IdempotencyKey key, KeyedAttempt<T, X> attempt) throws X {
-    return call(apart(() -> attempt.run(key)), maxAttempts, false);
+    return withKey(key.value(), true, () -> attempt.run(key));
+  }
+
+  /**
+   * Like {@link #keyed}, for a request that already carries its key, which can have any syntax.
+   *
+   * @param retries false if an enclosing call makes the retries
+   */
+  @Internal
+  public <T extends @Nullable Object, X extends Exception> T withKey(
+      String key, boolean retries, Attempt<T, X> attempt) throws X {
+    KeyedCall keyed = new KeyedCall(policy, keys, key);
+    Attempt<T, X> transmission = () -> keyed.transmit(attempt);
+    return keyed.run(() -> call(apart(transmission), retries ? maxAttempts : 1, false));
   }
 
   /**
@@ -142,7 +166,7 @@ public final class Calls {
     Deadlines deadlines = policy.deadlines();
     Caller caller = deadlines.caller();
     AttemptFrame frame = caller.enter();
-    if (!plain || UnitOfWork.isEntered() || policy.recentCalls().isThrottling()) {
+    if (!plain || UnitOfWork.tracksLoops() || policy.recentCalls().isThrottling()) {
       return inLoop(caller, frame, mostAttempts, attempt, idempotent);
     }
     UnitOfWork.NONE.recordSent(idempotent);

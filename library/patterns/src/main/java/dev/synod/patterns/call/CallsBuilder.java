@@ -1,5 +1,6 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
 import java.io.IOException;
@@ -44,6 +45,9 @@ public final class CallsBuilder {
   private boolean inOwnThreads;
   private boolean clientRetriesDisabled;
   private @Nullable Admission admission;
+  private @Nullable Duration keyLifetime;
+  private List<Integer> resultStatuses = List.of(402);
+  private Consumer<Exception> responseCheck = failure -> {};
 
   CallsBuilder(String service) {
     this.service = service;
@@ -198,6 +202,41 @@ public final class CallsBuilder {
     return this;
   }
 
+  /**
+   * Sets how long the service remembers an idempotency key, at least 1 ms. A later retry could take
+   * effect again, so {@link Calls#keyed} does not send it: the task becomes a dead letter, or the
+   * saga is parked. Default: 24 hours with {@code synod.strict=true}, and otherwise unlimited.
+   */
+  public CallsBuilder keyLifetime(Duration lifetime) {
+    atLeastMilli("keyLifetime", lifetime);
+    keyLifetime = lifetime;
+    return this;
+  }
+
+  /**
+   * Sets the client errors, from 400 to 499, that the service sends only as the result of a
+   * request. After a request with the same key may have arrived, any other client error leaves the
+   * outcome unknown, unless it has the header {@code Idempotent-Replayed: true}. Default: 402.
+   */
+  public CallsBuilder resultStatuses(List<Integer> statuses) {
+    if (statuses.stream().anyMatch(status -> status < 400 || status > 499)) {
+      throw new IllegalArgumentException(
+          "resultStatuses must be between 400 and 499, but were " + statuses);
+    }
+    resultStatuses = List.copyOf(statuses);
+    return this;
+  }
+
+  /**
+   * Sets the check of each exception in a call with a key. The check passes the response that an
+   * exception may contain to {@link HttpCalls#requireResult}, and throws if that method does.
+   */
+  @Internal
+  public CallsBuilder checkResponsesWith(Consumer<Exception> check) {
+    responseCheck = check;
+    return this;
+  }
+
   /** Sets the admission control to apply before each attempt. Default: none. */
   public CallsBuilder admission(Admission limit) {
     admission = limit;
@@ -239,7 +278,9 @@ public final class CallsBuilder {
             List.copyOf(observers));
     // A simulated process has no real clients, and must not depend on the class path.
     boolean isSilent = clientRetriesDisabled || !(host instanceof JvmHost);
-    return new Calls(policy, maxAttempts, hedge, inOwnThreads, new ClientRetryWarning(isSilent));
+    KeyPolicy keys = new KeyPolicy(keyLifetime, resultStatuses, responseCheck);
+    return new Calls(
+        policy, keys, maxAttempts, hedge, inOwnThreads, new ClientRetryWarning(isSilent));
   }
 
   private static long atLeastMilli(String what, Duration time) {

@@ -2,6 +2,7 @@ package dev.synod.patterns.call;
 
 import dev.synod.patterns.call.CallEvent.Kind;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.work.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ record Hedge(long delayNanos, Latencies latencies) {
     long begun = host.nanoTime();
     long left = deadlines.caller().due(begun) - begun;
     long delay = delayNanos == 0 ? latencies.p95() : delayNanos;
-    Race<T, X> race = new Race<>(deadlines, begun + left);
+    Race<T, X> race = new Race<>(deadlines, begun + left, UnitOfWork.current().inNewLoop());
     race.startAdmitted(policy.service(), attempt);
     if (delay < left && !race.isOverBy(begun + delay) && policy.recentCalls().repeat()) {
       startSecond(policy, race, attempt, delay);

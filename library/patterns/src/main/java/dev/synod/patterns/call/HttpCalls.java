@@ -1,5 +1,6 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.api.Internal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,12 @@ public final class HttpCalls {
    * dependency. That service has made the retries, so its callers should make none.
    */
   public static final String SHOULD_RETRY_HEADER = "Synod-Should-Retry";
+
+  /**
+   * The response header that marks the duplicate of a request that has taken effect, but whose
+   * response the server no longer has. Its error status does not mean that the request has failed.
+   */
+  public static final String RESULT_NOT_KEPT_HEADER = "Synod-Result-Not-Kept";
 
   private static final Pattern MILLIS = Pattern.compile("0*[1-9][0-9]{0,17}");
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,18}");
@@ -51,13 +58,28 @@ public final class HttpCalls {
    * Throws {@link UnavailableException} if the status is 429, 502, 503 or 504, so that the call is
    * retried. The retry honors the {@code Retry-After} header if present.
    *
+   * <p>In an attempt of {@link Calls#keyed}, this method also throws for a client error that leaves
+   * the outcome of an earlier request with the key unknown, such as 409. Call it in the attempt's
+   * thread. A replayed response and the {@linkplain CallsBuilder#resultStatuses result statuses}
+   * are results.
+   *
    * @param header returns the first value of the named response header; with the JDK client, pass
    *     {@code response.headers()::firstValue}
    */
   public static void requireAvailable(int status, Function<String, Optional<String>> header)
       throws UnavailableException {
+    requireResult(status, header);
     if (status == 429 || (status >= 502 && status <= 504)) {
       throw new UnavailableException("status " + status, retryAfter(header));
+    }
+  }
+
+  /** Performs only the part of {@link #requireAvailable} that concerns idempotency keys. */
+  @Internal
+  public static void requireResult(int status, Function<String, Optional<String>> header)
+      throws UnavailableException {
+    if (status >= 400 && status < 500) {
+      KeyedCall.requireResult(status, header);
     }
   }
 

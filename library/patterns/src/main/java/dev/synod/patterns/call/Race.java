@@ -19,17 +19,25 @@ final class Race<T extends @Nullable Object, X extends Exception> {
 
   private final Deadlines deadlines;
   private final long due;
-  private final UnitOfWork unit = UnitOfWork.current();
+
   private final Host.Signal changed;
   private final AtomicReference<@Nullable Answer<T>> answer = new AtomicReference<>();
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
   private final AtomicInteger running = new AtomicInteger();
   private final List<Host.Task> tasks = new ArrayList<>();
 
+  private final UnitOfWork unit;
+
   /** An answer, which may be null. */
   private record Answer<T extends @Nullable Object>(T value) {}
 
-  Race(Deadlines deadlines, long due) {
+  /**
+   * Creates a race.
+   *
+   * @param unit of the first attempt; if a second one can start, the first repetition of a loop
+   */
+  Race(Deadlines deadlines, long due, UnitOfWork unit) {
+    this.unit = unit;
     this.deadlines = deadlines;
     this.due = due;
     changed = deadlines.host().signal();
@@ -40,7 +48,7 @@ final class Race<T extends @Nullable Object, X extends Exception> {
       Policy policy, Attempt<T, X> attempt) throws X {
     Deadlines deadlines = policy.deadlines();
     long now = deadlines.host().nanoTime();
-    Race<T, X> race = new Race<>(deadlines, deadlines.caller().due(now));
+    Race<T, X> race = new Race<>(deadlines, deadlines.caller().due(now), UnitOfWork.current());
     race.startAdmitted(policy.service(), attempt);
     race.isOverBy(now + Deadlines.FAR_NANOS);
     return race.result();
@@ -63,19 +71,20 @@ final class Race<T extends @Nullable Object, X extends Exception> {
    * @param atEnd runs once, before the caller sees the attempt's result, or if no thread starts
    */
   void start(String name, Attempt<T, X> attempt, Scope atEnd) {
+    UnitOfWork own = tasks.isEmpty() ? unit : unit.repeated();
     running.incrementAndGet();
     try {
-      tasks.add(deadlines.host().start(name, () -> run(attempt, atEnd)));
+      tasks.add(deadlines.host().start(name, () -> run(attempt, own, atEnd)));
     } catch (RuntimeException | Error noThread) {
       atEnd.close();
       throw noThread;
     }
   }
 
-  private void run(Attempt<T, X> attempt, Scope atEnd) {
+  private void run(Attempt<T, X> attempt, UnitOfWork own, Scope atEnd) {
     try {
       T value;
-      Scope entered = unit.enter();
+      Scope entered = own.enter();
       try (atEnd;
           entered) {
         long now = deadlines.host().nanoTime();

@@ -2,6 +2,7 @@ package dev.synod.patterns.call;
 
 import dev.synod.patterns.call.Admission.Ending;
 import dev.synod.patterns.call.CallEvent.Kind;
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.work.CallRecord;
 import dev.synod.patterns.work.UnitOfWork;
@@ -83,10 +84,13 @@ final class RetryLoop {
 
   /** Makes attempts until one succeeds, or no other may follow. */
   <T extends @Nullable Object, X extends Exception> T repeat(Attempt<T, X> attempt) throws X {
-    while (true) {
+    for (UnitOfWork repetition = mostAttempts > 1 ? unit.inNewLoop() : unit;
+        ;
+        repetition = repetition.repeated()) {
       begin();
       T answer;
-      try {
+      Scope entered = repetition.equals(unit) ? Scope.NONE : repetition.enter();
+      try (entered) {
         answer = attempt.run();
       } catch (Exception failure) {
         if (shouldRetry(failure, endLate(failure))) {

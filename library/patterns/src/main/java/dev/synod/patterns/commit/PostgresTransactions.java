@@ -76,6 +76,10 @@ record PostgresTransactions() implements PreparedTransactions {
       throws SQLException {
     switch (decision) {
       case COMMITTED -> {
+        // After an error that the application has caught, the commit would silently roll back.
+        try (Statement alive = connection.createStatement()) {
+          alive.execute("select 1");
+        }
         connection.clearWarnings();
         connection.commit();
         checkReplicated(connection.getWarnings());

@@ -1,6 +1,7 @@
 package dev.synod.patterns.idempotency;
 
 import dev.synod.patterns.lease.Lease;
+import dev.synod.patterns.work.Run;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,13 +15,16 @@ public final class ActionContext {
   private final IdempotencyKey key;
   private final long token;
   private final Optional<Lease> lease;
+  private final Run run;
   private volatile boolean startsWithCall;
 
-  ActionContext(IdempotencyScope scope, IdempotencyKey key, long token, Optional<Lease> lease) {
+  ActionContext(
+      IdempotencyScope scope, IdempotencyKey key, long token, Optional<Lease> lease, Run run) {
     this.scope = scope;
     this.key = key;
     this.token = token;
     this.lease = lease;
+    this.run = run;
   }
 
   /**
@@ -76,11 +80,12 @@ public final class ActionContext {
 
   /**
    * Returns an idempotency key for a call to a downstream service. The key is the same on every
-   * attempt.
+   * attempt. With {@code synod.strict=true}, it also differs between stores.
    *
    * @param step a name for the call that is unique within the action
    */
   public IdempotencyKey downstreamKey(String step) {
-    return IdempotencyKeyGenerator.downstream(scope, key, step);
+    String name = run.id().map(id -> id + "\0" + step).orElse(step);
+    return IdempotencyKeyGenerator.downstream(scope, key, name);
   }
 }

@@ -19,7 +19,11 @@ final class EntryReader {
     if (entry.released()) {
       return Optional.empty();
     }
-    StoredOutcome stored = RequestRecord.decode(entry.key(), entry.value()).outcome();
+    RequestRecord record = RequestRecord.decode(entry.key(), entry.value());
+    StoredOutcome stored = record.outcome();
+    if (record.rerun() == RequestRecord.Rerun.NEVER && stored instanceof StoredOutcome.Open open) {
+      return Optional.of(new Outcome.Unresolved<>(open.reason()));
+    }
     return switch (stored) {
       case StoredOutcome.AtWork() ->
           entry.held()

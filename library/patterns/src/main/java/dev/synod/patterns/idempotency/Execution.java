@@ -2,6 +2,7 @@ package dev.synod.patterns.idempotency;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
+import dev.synod.patterns.idempotency.RequestRecord.Rerun;
 import dev.synod.patterns.lease.ChangeSignal;
 import dev.synod.patterns.lease.Claim;
 import dev.synod.patterns.lease.ClaimResult;
@@ -18,7 +19,12 @@ import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.work.CallRecord;
+import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.Run;
+import dev.synod.patterns.work.Run.EarlierAttempts;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
+import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +54,12 @@ final class Execution<T> {
   private final String storeKey;
   private final Fingerprint fingerprint;
   private final ResultCodec<T> codec;
-  private final Optional<RequestDescription> description;
+  private Optional<RequestDescription> description;
+
+  /** The record of the unfinished attempt that this execution repeats. */
+  private Optional<RequestRecord> unfinished = Optional.empty();
+
+  private Rerun rerun = Rerun.WITH_CONTENT_KEYS;
 
   Execution(
       Idempotency idempotency,
@@ -136,6 +147,7 @@ final class Execution<T> {
    */
   private Outcome<T> attempt(IdempotentAction<T> action) throws InterruptedException {
     Guard guard = Guard.absent();
+    follow(Optional.empty());
     String reason = "lost " + RACES + " consecutive write conflicts with other clients";
     for (int race = 0; race < RACES; race++) {
       switch (claimed(claim(guard))) {
@@ -152,11 +164,40 @@ final class Execution<T> {
           if (outcome.isPresent()) {
             return outcome.get();
           }
+          follow(entry);
           guard = entry.<Guard>map(e -> new Guard.Revision(e.revision())).orElse(Guard.absent());
         }
       }
     }
     return new Outcome.Unavailable<>(reason);
+  }
+
+  /** Prepares to replace an entry. An unfinished attempt passes on its keys and its start. */
+  private void follow(Optional<Entry> replaced) {
+    unfinished =
+        replaced
+            .filter(entry -> !entry.released() && isKept(entry))
+            .map(entry -> RequestRecord.decode(storeKey, entry.value()));
+    description = unfinished.flatMap(RequestRecord::description).or(() -> description);
+    boolean runsAgain = options.recovery() == Recovery.RUN_AGAIN && !idempotency.isJoined();
+    rerun = runsAgain && hasRunKeys() ? Rerun.WITH_RUN_KEYS : Rerun.WITH_CONTENT_KEYS;
+  }
+
+  private boolean hasRunKeys() {
+    return unfinished
+        .map(earlier -> earlier.rerun() == Rerun.WITH_RUN_KEYS)
+        .orElseGet(StrictMode::isEnabled);
+  }
+
+  private Run currentRun() {
+    EarlierAttempts withoutRecord =
+        idempotency.isJoined() ? EarlierAttempts.UNRECORDED : EarlierAttempts.NONE;
+    return new RequestRun(
+        storeKey,
+        hasRunKeys() ? Optional.of(idempotency.storeId()) : Optional.empty(),
+        unfinished.isPresent() ? EarlierAttempts.POSSIBLE : withoutRecord,
+        unfinished.flatMap(RequestRecord::description).flatMap(RequestDescription::started),
+        leases.host());
   }
 
   /** Releases the key after an interrupt, which would leave the action's outcome unknown. */
@@ -199,23 +240,31 @@ final class Execution<T> {
   /** An unresolved record must block its key until somebody reconciles it. */
   private Duration retentionOfOpenCases() {
     boolean someoneDecides =
-        options.recovery() == Recovery.KEEP_UNRESOLVED && !idempotency.isJoined();
+        (options.recovery() == Recovery.KEEP_UNRESOLVED || rerun == Rerun.NEVER)
+            && !idempotency.isJoined();
     return someoneDecides
         ? leases.store().capabilities().limits().greatestRetention()
         : options.retention();
   }
 
   private Bytes record(StoredOutcome outcome) {
-    return new RequestRecord(fingerprint, outcome, description).encode();
+    return new RequestRecord(fingerprint, outcome, description, rerun).encode();
   }
 
   /** Refuses a request with another fingerprint for as long as the record is kept. */
   private Optional<Outcome<T>> outcome(Entry entry) {
     Optional<Outcome<T>> outcome = EntryReader.outcome(entry, codec, options.recovery());
     boolean known = outcome.isPresent() || (!entry.released() && isKept(entry));
-    boolean another =
-        known && !RequestRecord.decode(storeKey, entry.value()).fingerprint().equals(fingerprint);
+    boolean another = known && !isSameRequest(RequestRecord.decode(storeKey, entry.value()));
     return another ? Optional.of(new Outcome.Mismatched<>()) : outcome;
+  }
+
+  private boolean isSameRequest(RequestRecord first) {
+    return first.fingerprint().equals(fingerprint)
+        || first.fingerprint().canonical().equals(fingerprint.canonical())
+        || (first.outcome() instanceof StoredOutcome.Done done
+            && codec instanceof Fingerprint.InResults results
+            && results.isForEquivalentRequest(done.result()));
   }
 
   /** A final outcome expires with its lease; an interrupted request does not. */
@@ -270,9 +319,10 @@ final class Execution<T> {
 
   private RunResult<T> ran(IdempotentAction<T> action, Lease lease) {
     Optional<Lease> kept = idempotency.isJoined() ? Optional.empty() : Optional.of(lease);
-    ActionContext context = new ActionContext(scope, key, lease.token(), kept);
+    Run run = currentRun();
+    ActionContext context = new ActionContext(scope, key, lease.token(), kept, run);
     UnitOfWork.current().recordWrite();
-    UnitOfWork unit = UnitOfWork.current().identifiedBy("request", storeKey);
+    UnitOfWork unit = UnitOfWork.current().attemptOf(run);
     RunResult<T> ran = ran(action, context, unit);
     // The rollback of a joined transaction releases the key in any case.
     return idempotency.isJoined() ? ran : checked(ran, context, unit.calls().orElseThrow());
@@ -298,12 +348,18 @@ final class Execution<T> {
 
   private RunResult<T> ran(IdempotentAction<T> action, ActionContext context, UnitOfWork unit) {
     ActionResult<T> result;
+    KeyedRequests requests = unit.requests().orElseThrow();
     Scope entered = unit.enter();
     try (entered) {
       result = action.run(context);
+      requests.requireNotStopped();
     } catch (Exception failure) {
       if (idempotency.isJoined()) {
         throw ActionFailedException.of(failure);
+      }
+      if (requests.decisiveFailure(failure) instanceof UnsafeRequestException unsafe) {
+        rerun = options.recovery() == Recovery.RUN_AGAIN ? Rerun.NEVER : rerun;
+        return Execution.<T>unknown(String.valueOf(unsafe.getMessage())).after(failure);
       }
       return meaning(failure).after(failure);
     }

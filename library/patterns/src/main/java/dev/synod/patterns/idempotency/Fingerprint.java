@@ -1,5 +1,6 @@
 package dev.synod.patterns.idempotency;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.store.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -29,9 +31,43 @@ public final class Fingerprint {
   private static final int SIZE = 32;
 
   private final Bytes sum;
+  private final Optional<Bytes> equivalent;
 
   private Fingerprint(Bytes sum) {
+    this(sum, Optional.empty());
+  }
+
+  private Fingerprint(Bytes sum, Optional<Bytes> equivalent) {
     this.sum = sum;
+    this.equivalent = equivalent;
+  }
+
+  /** A codec whose results contain the canonical fingerprint, for which records have no room. */
+  @Internal
+  public interface InResults {
+    /** Returns whether a stored result is that of a request with the same canonical form. */
+    boolean isForEquivalentRequest(Bytes result);
+  }
+
+  /**
+   * Returns this fingerprint together with that of the request's canonical form. Records still
+   * store this one, because earlier releases compare nothing else.
+   */
+  @Internal
+  public Fingerprint or(Fingerprint canonical) {
+    return equals(canonical) ? this : new Fingerprint(sum, Optional.of(canonical.sum));
+  }
+
+  /** Returns the digest of the canonical form, which can be the request itself. */
+  @Internal
+  public Bytes canonical() {
+    return equivalent.orElse(sum);
+  }
+
+  /** Returns the digest of the canonical form, if that differs from the request. */
+  @Internal
+  public Optional<Bytes> equivalent() {
+    return equivalent;
   }
 
   /** Returns the fingerprint of a request given as bytes, such as a serialized command. */

@@ -1,5 +1,6 @@
 package dev.synod.patterns.idempotency;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.store.Bytes;
@@ -10,6 +11,7 @@ import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.StrictMode;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
@@ -32,6 +34,7 @@ public final class Idempotency {
   private final boolean joined;
   private final JoinedRequests inside;
   private final AtomicBoolean reportedRelease;
+  private final StoreId storeId;
   private final String user;
 
   /**
@@ -54,7 +57,15 @@ public final class Idempotency {
    * @throws IllegalArgumentException if the options exceed the store's limits
    */
   public Idempotency(Leases leases, IdempotencyOptions options, FailureClassifier classifier) {
-    this(leases, options, classifier, false, new JoinedRequests(), new AtomicBoolean(), "");
+    this(
+        leases,
+        options,
+        classifier,
+        false,
+        new JoinedRequests(),
+        new AtomicBoolean(),
+        new StoreId(leases),
+        "");
     check(leases.store().capabilities());
   }
 
@@ -65,6 +76,7 @@ public final class Idempotency {
       boolean joined,
       JoinedRequests inside,
       AtomicBoolean reportedRelease,
+      StoreId storeId,
       String user) {
     this.leases = leases;
     this.options = options;
@@ -72,6 +84,7 @@ public final class Idempotency {
     this.joined = joined;
     this.inside = inside;
     this.reportedRelease = reportedRelease;
+    this.storeId = storeId;
     this.user = user;
   }
 
@@ -134,6 +147,7 @@ public final class Idempotency {
         true,
         inside,
         reportedRelease,
+        storeId,
         user);
   }
 
@@ -143,7 +157,8 @@ public final class Idempotency {
    * not part of the key. This method is cheap enough to call for every request.
    */
   public Idempotency forUser(String name) {
-    return new Idempotency(leases, options, classifier, joined, inside, reportedRelease, name);
+    return new Idempotency(
+        leases, options, classifier, joined, inside, reportedRelease, storeId, name);
   }
 
   void reportDeclaredRelease(IdempotencyScope scope, String reason) {
@@ -251,6 +266,21 @@ public final class Idempotency {
    */
   public int cleanUp(int limit) {
     return leases.store().cleanUp(limit);
+  }
+
+  /**
+   * Reads what the keys of strict mode depend on. Otherwise, the first action that derives a key
+   * reads it, which needs a second connection in a transaction.
+   */
+  @Internal
+  public void prepareKeys() {
+    if (StrictMode.isEnabled()) {
+      storeId.get();
+    }
+  }
+
+  StoreId storeId() {
+    return storeId;
   }
 
   Leases leases() {

@@ -2,6 +2,7 @@ package dev.synod.patterns.idempotency;
 
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.work.StrictMode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,18 +78,19 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
     }
   }
 
-  /** A change is no error, because the application may have told its mapper to ignore a field. */
+  /** Outside strict mode, a change is no error: the mapper may ignore a field on purpose. */
   private static void report(String change) {
-    if (!REPORTED.add(change)) {
-      return;
+    String message =
+        change
+            + ". Give the field a getter and an exact type, and do not let the mapper ignore it. If"
+            + " it need not be stored, remove it or make it transient.";
+    if (StrictMode.isEnabled()) {
+      throw new IllegalArgumentException(message);
     }
-    SimulationHook.logger(JsonCodec.class.getPackageName())
-        .log(
-            System.Logger.Level.WARNING,
-            "The JSON mapper changes a stored value: "
-                + change
-                + ". Give the field a getter and an exact type, or make it transient if it need not"
-                + " be stored.");
+    if (REPORTED.add(change)) {
+      SimulationHook.logger(JsonCodec.class.getPackageName())
+          .log(System.Logger.Level.WARNING, "The JSON mapper changes a stored value: " + message);
+    }
   }
 
   @Override
@@ -129,7 +131,7 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
   }
 
   private T readWhole(String json) throws Exception {
-    T value = read(json);
+    T value = readWithAddedPrimitives(json);
     Optional<String> loss = firstLoss(json, mapping.writer().write(value));
     if (loss.isPresent()) {
       throw new VersionMismatchException(
@@ -138,6 +140,18 @@ record JsonCodec<T>(Class<T> type, JsonMapping mapping) implements ResultCodec<T
               .formatted(describe(loss.get()), type.getSimpleName(), loss.get()));
     }
     return value;
+  }
+
+  private T readWithAddedPrimitives(String json) throws Exception {
+    try {
+      return read(json);
+    } catch (Exception incomplete) {
+      String completed = AddedPrimitives.complete(json, type);
+      if (completed.equals(json)) {
+        throw incomplete;
+      }
+      return read(completed);
+    }
   }
 
   private T read(String json) throws Exception {

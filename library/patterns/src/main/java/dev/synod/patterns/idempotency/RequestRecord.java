@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The stored record of a request. The description follows the outcome, where earlier releases stop
@@ -17,35 +18,61 @@ import java.util.Optional;
  * @param fingerprint of the first request
  * @param outcome its state
  * @param description dropped unless the request is running or unresolved
+ * @param rerun how the request may run again; dropped with the description
  */
 record RequestRecord(
-    Fingerprint fingerprint, StoredOutcome outcome, Optional<RequestDescription> description) {
+    Fingerprint fingerprint,
+    StoredOutcome outcome,
+    Optional<RequestDescription> description,
+    Rerun rerun) {
 
-  private static final int VERSION = 1;
+  /**
+   * How a request with {@code RUN_AGAIN} may run again. Each kind is stored as a version of the
+   * record. Earlier releases read only version 1, and so do not run the other kinds.
+   */
+  enum Rerun {
+    WITH_CONTENT_KEYS(1),
+    WITH_RUN_KEYS(2),
+    /** The action has met an {@code UnsafeRequestException}, and waits for an operator. */
+    NEVER(3);
+
+    private final int version;
+
+    Rerun(int version) {
+      this.version = version;
+    }
+  }
+
   private static final int FINGERPRINT = 32;
   private static final int MOST_REASON = 300;
   private static final int DESCRIPTION = 1;
+  private static final int EQUIVALENT = 2;
   private static final long NO_TIME = Long.MIN_VALUE;
   private static final int TYPICAL_BYTES = 192;
 
   RequestRecord {
     if (!(outcome instanceof StoredOutcome.AtWork || outcome instanceof StoredOutcome.Open)) {
       description = Optional.empty();
+      rerun = Rerun.WITH_CONTENT_KEYS;
     }
   }
 
   RequestRecord(Fingerprint fingerprint, StoredOutcome outcome) {
-    this(fingerprint, outcome, Optional.empty());
+    this(fingerprint, outcome, Optional.empty(), Rerun.WITH_CONTENT_KEYS);
   }
 
   Bytes encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(TYPICAL_BYTES);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeByte(VERSION);
+      out.writeByte(rerun.version);
       out.write(fingerprint.sum().toArray());
       write(out);
       if (description.isPresent()) {
         write(description.get(), out);
+        if (fingerprint.equivalent().isPresent()) {
+          out.writeByte(EQUIVALENT);
+          out.write(fingerprint.equivalent().get().toArray());
+        }
       }
     } catch (IOException impossible) {
       throw new UncheckedIOException("unexpected I/O error on a byte array", impossible);
@@ -113,13 +140,22 @@ record RequestRecord(
   static RequestRecord decode(String key, Bytes value) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(value.toArray()))) {
       int version = in.readUnsignedByte();
-      if (version != VERSION) {
-        throw new IllegalStateException(
-            "record '%s' has version %d, expected %d".formatted(key, version, VERSION));
-      }
+      Rerun rerun =
+          Stream.of(Rerun.values())
+              .filter(known -> known.version == version)
+              .findFirst()
+              .orElseThrow(() ->
+                  new IllegalStateException(
+                      "record '%s' has version %d, expected 1 to 3".formatted(key, version)));
       byte[] sum = new byte[FINGERPRINT];
       in.readFully(sum);
-      return new RequestRecord(Fingerprint.stored(Bytes.of(sum)), read(key, in), description(in));
+      Fingerprint fingerprint = Fingerprint.stored(Bytes.of(sum));
+      StoredOutcome outcome = read(key, in);
+      Optional<RequestDescription> description = description(in);
+      if (in.available() > FINGERPRINT && in.read() == EQUIVALENT) {
+        fingerprint = fingerprint.or(Fingerprint.stored(Bytes.of(in.readNBytes(FINGERPRINT))));
+      }
+      return new RequestRecord(fingerprint, outcome, description, rerun);
     } catch (IOException broken) {
       throw new IllegalStateException(
           "record '%s' (%s) is truncated or corrupt".formatted(key, value), broken);

@@ -1,5 +1,6 @@
 package dev.synod.patterns.queue;
 
+import dev.synod.patterns.api.Internal;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ public record SurveyedTask(
   /** How a worker begins the note of a task whose payload it cannot read. */
   public static final String UNREADABLE = "unreadable payload, waiting";
 
+  /** How the note of a task begins that was postponed after it had sent a request with a key. */
+  @Internal public static final String POSTPONED = "postponed after a request";
+
   /** How all releases begin the note of an operator's retry, which voids the earlier failures. */
   private static final String RETRIED = "retry by ";
 
@@ -55,7 +59,7 @@ public record SurveyedTask(
    * or a worker has noted a problem such as an unreadable payload.
    */
   public boolean isFailing() {
-    boolean noted = !note.isEmpty() && !note.startsWith(RETRIED);
+    boolean noted = !note.isEmpty() && !note.startsWith(RETRIED) && !note.startsWith(POSTPONED);
     return switch (state) {
       case WAITING -> noted || attempts > 0;
       case RUNNING -> noted || attempts > 1;

@@ -6,7 +6,9 @@ import dev.synod.patterns.host.Host;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.UnitOfWork;
+import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,25 +66,28 @@ final class GroupAttempt<T> {
       this.call = stuck.call(id, step.name(), start.phase().isForward());
     }
 
-    void run(StepKey key, Map<String, String> context) {
+    void run(StepRun run, Map<String, String> context) {
+      StepKey key = run.key();
+      UnitOfWork own = UnitOfWork.NONE.attemptOf(run);
+      KeyedRequests requests = own.requests().orElseThrow();
       try {
         call.begin();
         Scope restored = DiagnosticContext.INSTALLED.restore(saga.name(), context);
-        UnitOfWork own = key.identify(UnitOfWork.NONE, start.phase());
+
         Scope unit = own.timingOutAt(new Deadline(host, deadline)).enter();
         try (restored;
             unit) {
           T data = decode(input);
           if (start.phase().isForward()) {
-            result =
-                Objects.requireNonNull(step.action().run(data, key), "the action returned null");
+            data = Objects.requireNonNull(step.action().run(data, key), "the action returned null");
           } else {
             step.undo(data, key);
-            result = data;
           }
+          requests.requireNotStopped();
+          result = data;
         }
       } catch (Throwable failure) { // Errors count too: the step may have had its effect.
-        thrown = failure;
+        thrown = requests.decisiveFailure(failure);
       } finally {
         call.end();
       }
@@ -106,15 +112,25 @@ final class GroupAttempt<T> {
 
     StepFailure failure() {
       Throwable failure = Objects.requireNonNullElseGet(thrown, InterruptedException::new);
-      return late
+      return late && !(failure instanceof UnsafeRequestException)
           ? StepFailure.timeout(step.name(), saga.stepTimeout(), failure)
           : new StepFailure(step.name(), failure);
     }
   }
 
-  /** Starts the branches that have not finished. */
+  /**
+   * Starts the branches that have not finished.
+   *
+   * @param runs returns the run of the branch with a name
+   */
   GroupAttempt(
-      Host host, StuckSteps stuck, Saga<T> saga, Step.Group<T> group, String id, Progress start) {
+      Host host,
+      StuckSteps stuck,
+      Saga<T> saga,
+      Step.Group<T> group,
+      String id,
+      Progress start,
+      Function<String, StepRun> runs) {
     this.host = host;
     this.saga = saga;
     this.group = group;
@@ -124,10 +140,10 @@ final class GroupAttempt<T> {
     Map<String, String> context = start.texts().context();
     for (int index : start.group().pending(group.branches().size())) {
       Branch branch = new Branch(index, stuck, id);
-      StepKey key = start.key(saga.name(), id, branch.step.name());
+      StepRun run = runs.apply(branch.step.name());
       branches.add(branch);
       try {
-        branch.thread = stuck.startThread("step " + key, () -> branch.run(key, context));
+        branch.thread = stuck.startThread("step " + run.key(), () -> branch.run(run, context));
       } catch (RuntimeException | Error noThread) {
         branch.thrown = noThread;
       }
@@ -207,7 +223,9 @@ final class GroupAttempt<T> {
     if (failures.isEmpty()) {
       return new Result(progress, failures);
     }
-    failures.sort(Comparator.comparing(failure -> !failure.isPermanent()));
+    failures.sort(
+        Comparator.comparing((StepFailure failure) -> failure.unsafeRequest().isEmpty())
+            .thenComparing(failure -> !failure.isPermanent()));
     GroupProgress marks =
         progress
             .group()

@@ -1,6 +1,7 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.idempotency.VersionMismatchException;
 import dev.synod.patterns.idempotency.VersionedData;
 import java.util.Optional;
@@ -8,7 +9,8 @@ import java.util.Optional;
 /**
  * Warns once if a codec appears to ignore a part of a saga's data. This does not stop the saga,
  * because a correct codec can also encode one value in different ways, and an unknown component of
- * a nested record usually stays valid.
+ * a nested record usually stays valid. In strict mode, a process leaves a saga to others if its
+ * codec writes less than it has read.
  */
 final class LossyCodecWarning {
 
@@ -31,11 +33,14 @@ final class LossyCodecWarning {
     }
   }
 
+  static String shrinking(ResultCodec<?> codec) {
+    return "codec '%s' writes less than it has read, and may lose fields; increase its version()"
+        .formatted(codec.id());
+  }
+
   private static Optional<String> risk(VersionedData<?> data) {
     if (data.shrinks()) {
-      return Optional.of(
-          "codec '%s' writes less than it has read, and may lose them; increase its version()"
-              .formatted(data.codec().id()));
+      return Optional.of(shrinking(data.codec()));
     }
     return data.hiddenInNestedValues()
         .map(what ->

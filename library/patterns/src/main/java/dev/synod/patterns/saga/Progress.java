@@ -12,10 +12,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The progress of a saga: the value of its entry in the store.
@@ -132,10 +134,24 @@ record Progress(
 
   /**
    * The key of a step. Participants may still know the steps of an earlier saga with this id, so
-   * this saga needs different keys.
+   * this saga needs different keys. With a run ID, they also differ from those in other stores.
    */
   StepKey key(String saga, String id, String step) {
-    return new StepKey(texts.before() == 0 ? saga : saga + "~" + texts.before(), id, step);
+    String reused = texts.before() == 0 ? saga : saga + "~" + texts.before();
+    return new StepKey(run().id().map(run -> reused + "~" + run).orElse(reused), id, step);
+  }
+
+  StoredRun run() {
+    return texts.run();
+  }
+
+  Progress with(StoredRun other) {
+    return with(texts.with(other));
+  }
+
+  /** Returns this progress at a step that has sent nothing before the given time. */
+  Progress startingAt(Optional<Instant> now) {
+    return with(run().startingAt(now));
   }
 
   List<String> interventions() {
@@ -321,8 +337,9 @@ record Progress(
       out.writeShort(index);
       out.writeUTF(cause);
       out.writeUTF(reason);
-      // The context may identify a user, and nothing needs it after the end.
-      List<String> all = (phase.isOver() ? texts.with(Map.of()) : texts).all();
+      // The context may identify a user, and nothing needs it or the run after the end.
+      StoredTexts kept = phase.isOver() ? texts.with(Map.of()).with(StoredRun.NONE) : texts;
+      List<String> all = kept.all(version);
       if (!group.equals(GroupProgress.NONE)) {
         all.add(group.text(GroupProgress.position(index, phase.isForward())));
       }
@@ -330,7 +347,7 @@ record Progress(
       for (String text : all) {
         out.writeUTF(text);
       }
-      out.writeInt(version);
+      out.writeInt(kept.run().id().isPresent() ? StoredRun.RESERVED_VERSION : version);
       out.write(data.toArray());
       out.write(group.before().orElse(Bytes.EMPTY).toArray());
     } catch (IOException impossible) {
@@ -360,7 +377,7 @@ record Progress(
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         all.add(in.readUTF());
       }
-      int version = in.readInt();
+      int version = StoredRun.actualVersion(all, in.readInt());
       String position = phase.isOver() ? "" : GroupProgress.position(index, phase.isForward());
       GroupProgress.Parsed rest = GroupProgress.parse(position, all, in.readAllBytes());
       StoredTexts texts = StoredTexts.of(rest.texts());

@@ -4,6 +4,7 @@ import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.idempotency.VersionMismatchException;
 import dev.synod.patterns.idempotency.VersionedData;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.work.StrictMode;
 import java.util.Optional;
 
 /** The data of a saga, which other versions of the application also read and write. */
@@ -39,6 +40,9 @@ record SagaData<T>(ResultCodec<T> codec, Progress progress) {
       return Optional.of(
           "the data has version %d, and this process writes version %d of codec '%s'"
               .formatted(progress.version(), codec.version(), codec.id()));
+    }
+    if (StrictMode.isEnabled() && stored().shrinks()) {
+      return Optional.of(LossyCodecWarning.shrinking(codec));
     }
     return progress.attempt().handedOver()
         ? stored()

@@ -5,6 +5,7 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
+import dev.synod.patterns.task.ManualTime;
 import dev.synod.patterns.task.TaskQueues;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -373,6 +374,12 @@ public final class SagaOperator {
     Phase phase = open.compensating() ? Phase.BACKWARD : Phase.FORWARD;
     String intervention = "%s %s: %s".formatted(verb, open.step(), who);
     Progress next = decision.apply(progress.at(phase, progress.index())).after(intervention);
+    // Only the retry of a saga that has told the operator of an expired key accepts that risk.
+    boolean staysAtStep = next.index() == progress.index() && next.phase() == phase;
+    if (!staysAtStep || (verb.equals(RETRY) && progress.run().expired())) {
+      Optional<ManualTime> manual = queues == null ? Optional.empty() : queues.manualTime();
+      next = next.startingAt(manual.map(ManualTime::now).or(leases.host()::timeOfDay));
+    }
     if (dryRun) {
       return true;
     }

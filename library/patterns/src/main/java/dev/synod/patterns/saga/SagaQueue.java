@@ -41,7 +41,7 @@ final class SagaQueue {
   SagaQueue(TaskQueues queues, String saga) {
     this.queues = queues;
     this.store = queues.runtime().store();
-    this.tasks = queues.of(SagaOperator.PREFIX + saga, new SagaMessage.Codec());
+    this.tasks = queues.of(SagaOperator.PREFIX + saga, new SagaMessage.Codec()).withoutRunIds();
   }
 
   /** Returns the queue as seen from the transaction of the application's framework. */
@@ -167,6 +167,11 @@ final class SagaQueue {
   /** Returns the start of a saga, in any state. */
   Optional<StoredTask> findStart(String id) {
     return store.find(tasks.name(), startId(id));
+  }
+
+  /** Cancels the start of a saga, unless a worker holds it. */
+  void cancelStart(String id) {
+    committed(queue -> queue.cancel(startId(id)));
   }
 
   /** Returns the task that has decided a wait, in any state. */

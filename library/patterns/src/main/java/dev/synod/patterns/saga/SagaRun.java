@@ -17,7 +17,9 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.UnitOfWork;
+import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +59,9 @@ final class SagaRun<T> {
   private Entry entry;
   private Keeper keeper;
   private boolean alone;
+
+  /** Whether an interrupt has ended an attempt of the current step without counting it. */
+  private boolean wasInterrupted;
 
   /** The backoff before the next attempt, which whichever thread continues has to wait for. */
   private long backoffNanos = NO_BACKOFF;
@@ -257,7 +262,15 @@ final class SagaRun<T> {
   private void runGroup(Step.Group<T> group) throws InterruptedException, RunStoppedException {
     if (branches == null) {
       progress = new SagaData<>(saga.codec(), progress).recoded();
-      branches = new GroupAttempt<>(leases.host(), runner.stuck, saga, group, id, progress);
+      branches =
+          new GroupAttempt<>(
+              leases.host(),
+              runner.stuck,
+              saga,
+              group,
+              id,
+              progress,
+              name -> runOf(group, progress.key(saga.name(), id, name)));
     }
     Optional<GroupAttempt.Result> ended = branches.await(options.lease(), limits());
     if (ended.isEmpty()) {
@@ -281,7 +294,10 @@ final class SagaRun<T> {
         StepLimit.begin(leases.host(), key.toString(), saga.stepTimeout(), call, keeper::stop);
     T result = data;
     Progress next;
-    Scope unit = enterStep(step, key, limit.deadline());
+    UnitOfWork around = isPromised(step) ? UnitOfWork.NONE : UnitOfWork.current();
+    UnitOfWork attempt = around.attemptOf(runOf(step, key)).timingOutAt(limit.deadline());
+    KeyedRequests requests = attempt.requests().orElseThrow();
+    Scope unit = enterStep(step, attempt);
     try (unit) {
       call.begin();
       if (progress.phase() == Phase.FORWARD) {
@@ -291,18 +307,9 @@ final class SagaRun<T> {
         step.undo(data, key);
         next = progress.advanced();
       }
-    } catch (HandOverException lossy) {
-      limit.end();
-      throw lossy;
-    } catch (Throwable failure) { // errors too: the step may have had its effect
-      if (limit.end()) {
-        write(progress); // renews the lease, whose keeper the timeout has stopped
-        failed(step, StepFailure.timeout(step.name(), saga.stepTimeout(), failure));
-      } else if (failure instanceof InterruptedException interrupt) {
-        interrupted(step, interrupt);
-      } else {
-        failed(step, new StepFailure(step.name(), failure));
-      }
+      requests.requireNotStopped();
+    } catch (Throwable thrown) { // errors too: the step may have had its effect
+      threw(step, requests.decisiveFailure(thrown), limit.end());
       return;
     }
     limit.end();
@@ -310,12 +317,35 @@ final class SagaRun<T> {
     data = result; // only after the write: outcomes must show only stored data
   }
 
+  private void threw(Step.Single<T> step, Throwable failure, boolean timedOut)
+      throws InterruptedException, RunStoppedException {
+    if (failure instanceof HandOverException lossy) {
+      throw lossy;
+    }
+    if (timedOut && !(failure instanceof UnsafeRequestException)) {
+      write(progress); // renews the lease, whose keeper the timeout has stopped
+      failed(step, StepFailure.timeout(step.name(), saga.stepTimeout(), failure));
+    } else if (failure instanceof InterruptedException interrupt) {
+      interrupted(step, interrupt);
+    } else {
+      failed(step, new StepFailure(step.name(), failure));
+    }
+  }
+
+  /** After a takeover, the store may have lost the start of any step that can be compensated. */
+  private StepRun runOf(Step<T> step, StepKey key) {
+    boolean isRepeated =
+        progress.attempt().number() > 1
+            || wasInterrupted
+            || (takenOver && step.kind() == Kind.COMPENSABLE && SagaRunner.mayLoseProgress(leases));
+    return new StepRun(key, progress, isRepeated, runner::timeOfDay);
+  }
+
   /** Enters the unit of work of an attempt, which is timed if the caller has a deadline. */
-  private Scope enterStep(Step<T> step, StepKey key, Deadline timeout) {
+  private Scope enterStep(Step<T> step, UnitOfWork attempt) {
     boolean promised = isPromised(step);
     Runnable timed = caller == null ? () -> {} : caller.time(describeStep(), promised && !alone);
-    UnitOfWork around = promised ? UnitOfWork.NONE : UnitOfWork.current();
-    Scope entered = key.identify(around, progress.phase()).timingOutAt(timeout).enter();
+    Scope entered = attempt.enter();
     return () -> {
       entered.close();
       timed.run();
@@ -333,6 +363,7 @@ final class SagaRun<T> {
   private void interrupted(Step<T> step, InterruptedException interrupt)
       throws InterruptedException, RunStoppedException {
     StepFailure failure = new StepFailure(step.name(), interrupt);
+    wasInterrupted = true;
     if (alone) {
       failed(step, failure);
       return;
@@ -369,7 +400,8 @@ final class SagaRun<T> {
       caller.recordFailure();
     }
     boolean forward = progress.phase() == Phase.FORWARD;
-    boolean turnsBack = forward && turnsBack(step.kind(), first);
+    boolean isUnsafe = first.unsafeRequest().isPresent();
+    boolean turnsBack = forward && !isUnsafe && turnsBack(step.kind(), first);
     failures.forEach(failure -> events.failed(failure, turnsBack));
     int attempt = progress.attempt().number();
     int most =
@@ -380,15 +412,24 @@ final class SagaRun<T> {
     Progress kept = reached.fitting(limits());
     if (turnsBack) {
       write(reached.undoing(lastToUndo(step), reason));
-    } else if (attempt < most || (forward && step.kind() == Kind.COMPENSABLE) || isCutShort(step)) {
+    } else if (!isUnsafe
+        && (attempt < most || (forward && step.kind() == Kind.COMPENSABLE) || isCutShort(step))) {
       if (!kept.group().equals(progress.group())) {
         write(kept); // The branches that have succeeded need not run again after a crash.
       }
       pause(kept.because(reason));
     } else {
-      Phase parked = forward ? Phase.PARKED_FORWARD : Phase.PARKED_BACKWARD;
-      write(kept.because(reason).at(parked, progress.index()));
+      park(kept.because(reason), failures);
     }
+  }
+
+  private void park(Progress reached, List<StepFailure> failures) throws RunStoppedException {
+    StoredRun run = reached.run();
+    for (StepFailure failure : failures) {
+      run = failure.unsafeRequest().map(run::stoppedBy).orElse(run);
+    }
+    Phase parked = progress.phase().isForward() ? Phase.PARKED_FORWARD : Phase.PARKED_BACKWARD;
+    write(reached.with(run).at(parked, progress.index()));
   }
 
   /** Whether the caller's deadline may have caused the failure, which must not park the saga. */
@@ -416,8 +457,7 @@ final class SagaRun<T> {
     if (pause > options.lease().toNanos()) {
       Progress later = failed.postponed();
       release(later, Duration.ofNanos(pause));
-      manual.ifPresentOrElse(
-          test -> test.resumeIn(pause, entry), () -> runner.resumeIn(pause, entry.key()));
+      runner.resumeAfter(pause, entry);
       throw new RunStoppedException(AGAIN + later.reason());
     }
     progress = failed.again();
@@ -451,7 +491,8 @@ final class SagaRun<T> {
   }
 
   /** Writes the progress, if this process wrote the last one, and renews its lease. */
-  private void write(Progress next) throws RunStoppedException {
+  private void write(Progress reached) throws RunStoppedException {
+    Progress next = timed(reached);
     long sent = leases.host().nanoTime();
     Progress before = progress;
     write(next, SagaRunner.put(limits(), options, next));
@@ -463,21 +504,35 @@ final class SagaRun<T> {
     runner.queue().ifPresent(queue -> queue.tidy(id, before, next));
   }
 
+  /**
+   * Notes when the next step begins. A write that the store can lose keeps the earlier time, which
+   * then also bounds the steps whose start was lost.
+   */
+  private Progress timed(Progress next) {
+    if (next.index() == progress.index()
+        && next.phase().isForward() == progress.phase().isForward()) {
+      return next;
+    }
+    wasInterrupted = false;
+    boolean mayBeLost = SagaRunner.mayLoseProgress(leases) && !needsFlush(next);
+    return mayBeLost ? next : next.startingAt(runner.timeOfDay());
+  }
+
+  private boolean needsFlush(Progress next) {
+    if (next.phase() != progress.phase()) {
+      // If the decision to compensate were lost, a takeover could go forward beside this process.
+      return true;
+    }
+    // A lost wait would have no valid timer, and a lost signal would not be delivered again. If all
+    // steps can be compensated, a takeover compensates all, and need not know the exact progress.
+    return progress.waits().isAtWait() || !progress.canBeUndone() || !next.canBeUndone();
+  }
+
   private void write(Progress next, Mutation.Put put) throws RunStoppedException {
     keeper.stop();
     Operation operation =
         new Operation(entry.key(), leases.nonce(), new Guard.Revision(entry.revision()), put);
-    // If all steps can be compensated, a takeover compensates all, and need not know the exact
-    // progress.
-    Leases writing = progress.canBeUndone() && next.canBeUndone() ? hasty : leases;
-    if (next.phase() != progress.phase()) {
-      // If the decision to compensate were lost, a takeover could go forward beside this process.
-      writing = leases;
-    }
-    if (progress.waits().isAtWait()) {
-      // A lost wait would have no valid timer, and a lost signal would not be delivered again.
-      writing = leases;
-    }
+    Leases writing = needsFlush(next) ? leases : hasty;
     switch (writing.settle(operation, leases.deadline())) {
       case Result.Applied(Entry written) -> {
         entry = written;

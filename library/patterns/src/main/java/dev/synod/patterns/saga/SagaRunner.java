@@ -20,6 +20,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +124,12 @@ final class SagaRunner<T> {
     queue = tasks;
   }
 
+  /** Returns the host's time of day, unless a test advances time. */
+  Optional<Instant> timeOfDay() {
+    SagaQueue tasks = queue;
+    return tasks == null ? leases.host().timeOfDay() : tasks.timeOfDay(leases.host());
+  }
+
   void checkId(String id) {
     if (id.isEmpty()) {
       throw new IllegalArgumentException("saga '%s': the ID must not be empty".formatted(name()));
@@ -138,7 +145,7 @@ final class SagaRunner<T> {
   /** Creates the entry of a saga, unless its ID is taken. */
   Beginning<T> begin(String id, Definitions.Resolved<T> first, Reuse reuse)
       throws InterruptedException {
-    Progress begin = first.progress();
+    Progress begin = first.progress().startingAt(timeOfDay());
     Guard guard = Guard.absent();
     while (true) {
       switch (leases.claim(claim(id, begin, guard), leases.deadline())) {
@@ -216,14 +223,18 @@ final class SagaRunner<T> {
   }
 
   Optional<Entry> replace(Entry entry, Mutation.Put put) {
-    Guard guard = new Guard.Revision(entry.revision());
-    Operation operation = new Operation(entry.key(), leases.nonce(), guard, put);
+    return replace(entry.key(), entry.revision(), put);
+  }
+
+  /** Writes over the entry with a revision, which is 0 if there is no entry. */
+  Optional<Entry> replace(String key, long revision, Mutation.Put put) {
+    Operation operation = new Operation(key, leases.nonce(), new Guard.Revision(revision), put);
     return switch (leases.settle(operation, leases.deadline())) {
       case Result.Applied(Entry written) -> Optional.of(written);
       case Result.Refused refused -> Optional.empty();
       case Result.Unknown(String reason) ->
           throw new StoreException(
-              "saga '%s': the store did not respond in time: %s".formatted(entry.key(), reason),
+              "saga '%s': the store did not respond in time: %s".formatted(key, reason),
               true,
               null);
     };
@@ -316,6 +327,9 @@ final class SagaRunner<T> {
       return Optional.empty();
     }
     next = crashes.counted(next);
+    if (next.phase() != found.phase() || next.run().since().isEmpty()) {
+      next = next.startingAt(timeOfDay()); // Earlier releases have stored no time.
+    }
     codecWarning.check(saga, next);
     String id = entry.key().substring(prefix().length());
     Claim claim = claim(id, next, new Guard.Revision(entry.revision()));
@@ -336,8 +350,14 @@ final class SagaRunner<T> {
    * Continues a waiting saga after its pause. Recovery in another process may take it over first,
    * and does so if this process fails to.
    */
-  void resumeIn(long nanos, String key) {
+  void resumeAfter(long nanos, Entry released) {
+    Optional<ManualSagas> manual = queue().flatMap(SagaQueue::manual);
+    if (manual.isPresent()) {
+      manual.get().resumeIn(nanos, released);
+      return;
+    }
     Host host = leases.host();
+    String key = released.key();
     String name = "saga " + key;
     host.startAt(name, host.nanoTime() + nanos, () -> stuck.startThread(name, () -> resume(key)));
   }

@@ -237,7 +237,10 @@ final class SagaWorker<T> implements TaskHandler<SagaMessage> {
     Definitions.Resolved<T> known = resolved(id, entry.revision(), () -> found);
     Progress next;
     try {
-      next = decision.apply(runner.waitAt(known.saga(), id, known.progress()));
+      next =
+          decision
+              .apply(runner.waitAt(known.saga(), id, known.progress()))
+              .startingAt(runner.timeOfDay());
     } catch (HandOverException lossy) {
       throw declined(id, entry.revision(), lossy);
     }

@@ -12,6 +12,7 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
 import java.time.Duration;
@@ -212,7 +213,9 @@ public final class Sagas<T> {
     Progress begin = Progress.begin(definitions.newest(), data);
     runner.checkId(id);
     begin.check(runner.limits());
-    return begin.in(DiagnosticContext.INSTALLED.capture(name()));
+    return begin
+        .with(StoredRun.NONE.identifiedBy(StrictMode.newRunId(leases.host())))
+        .in(DiagnosticContext.INSTALLED.capture(name()));
   }
 
   /**
@@ -265,6 +268,25 @@ public final class Sagas<T> {
   private SignalResult signal(Tasks<SagaMessage> tasks, String id, String name, Record payload) {
     runner.checkId(id);
     return sender.send(tasks, definitions.signal(name, payload).message(id, payload));
+  }
+
+  /**
+   * Cancels a saga that has not reached its pivot, whether it is queued, running, waiting or
+   * parked. The decision is stored when this method returns. The compensations run in the
+   * background, and can overtake a running action; {@link #await} returns the outcome. It is safe
+   * to repeat a call.
+   *
+   * @throws StoreException if the store does not respond; the saga may have been canceled
+   * @throws IllegalStateException if called inside a read-write Spring transaction, whose rollback
+   *     could not undo the cancellation; nothing is changed
+   */
+  public CancelResult cancel(String id) throws InterruptedException {
+    runner.checkId(id);
+    Scope outside = FrameworkTransactions.INSTALLED.leave("Sagas.cancel");
+    UnitOfWork.current().recordWrite();
+    try (outside) {
+      return new SagaCancellation(runner, id, !producer).run();
+    }
   }
 
   /** Returns the number of sagas running in this process, which a graceful shutdown can poll. */

@@ -1,7 +1,9 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.idempotency.Failure;
+import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -33,9 +35,14 @@ record StepFailure(String step, Throwable thrown) {
     return thrown instanceof StepRefusedException;
   }
 
+  /** Returns the exception that requires an operator, if the step has met one. */
+  Optional<UnsafeRequestException> unsafeRequest() {
+    return thrown instanceof UnsafeRequestException unsafe ? Optional.of(unsafe) : Optional.empty();
+  }
+
   /** Whether a retry is unlikely to help. */
   boolean isPermanent() {
-    return isRefusal() || thrown instanceof MergeFailedException;
+    return isRefusal() || thrown instanceof MergeFailedException || unsafeRequest().isPresent();
   }
 
   String reason() {

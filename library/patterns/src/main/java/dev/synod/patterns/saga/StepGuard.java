@@ -1,5 +1,6 @@
 package dev.synod.patterns.saga;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.FrameworkTransactions;
 import dev.synod.patterns.framework.FrameworkTransactions.Enlistment;
 import dev.synod.patterns.framework.Scope;
@@ -61,6 +62,9 @@ public final class StepGuard {
   /** The SQL state of transactions that must be retried. */
   private static final String CONFLICT = "40001";
 
+  private static final String ROLLED_BACK = "40000";
+  private static final String IN_FAILED_TRANSACTION = "25P02";
+
   /** The error of SQLite for a violated constraint; its driver gives no SQL state. */
   private static final int SQLITE_CONSTRAINT = 19;
 
@@ -77,8 +81,10 @@ public final class StepGuard {
     void on(Connection connection) throws Exception;
   }
 
-  /** The check before the effect. */
-  private interface Precondition {
+  /** The check before the effect: {@link #begins} or {@link #undoes}. */
+  @Internal
+  public interface Precondition {
+    /** Records the step, and returns whether its effect has to be applied. */
     boolean holds(Connection connection, String key) throws Exception;
   }
 
@@ -115,10 +121,7 @@ public final class StepGuard {
       connection.setAutoCommit(false);
       framework.add(connection);
       try {
-        boolean wanted = precondition.holds(connection, key.toString());
-        if (wanted) {
-          effect.on(connection);
-        }
+        boolean wanted = apply(connection, key.toString(), precondition, effect);
         connection.commit();
         StepTableCleanUp.delete(connection, hash(key.toString()), KEPT);
         return wanted;
@@ -130,6 +133,53 @@ public final class StepGuard {
         }
         throw failure;
       }
+    }
+  }
+
+  /**
+   * Records a step and applies its effect, in the connection's transaction.
+   *
+   * <p>An effect can catch an error that has ended the transaction. PostgreSQL then turns the
+   * commit into a rollback, and other engines begin a new transaction after a deadlock. The step's
+   * row therefore has no name while the effect runs, and only a live transaction can restore it.
+   *
+   * @return whether the effect ran
+   */
+  @Internal
+  public static boolean apply(
+      Connection connection, String key, Precondition precondition, Effect effect)
+      throws Exception {
+    if (!precondition.holds(connection, key)) {
+      return false;
+    }
+    rename(connection, key, "", "");
+    effect.on(connection);
+    SQLException failure = null;
+    try {
+      if (rename(connection, key, shown(key), " and step = ''")) {
+        return true;
+      }
+    } catch (SQLException aborted) {
+      if (!IN_FAILED_TRANSACTION.equals(aborted.getSQLState())) {
+        throw aborted;
+      }
+      failure = aborted;
+    }
+    throw new SQLTransactionRollbackException(
+        ("step '%s' returned normally, but the database had rolled back its transaction. The step"
+                + " has caught a database error; rethrow it, or avoid it, as with ON CONFLICT")
+            .formatted(key),
+        ROLLED_BACK,
+        failure);
+  }
+
+  private static boolean rename(Connection connection, String key, String name, String condition)
+      throws SQLException {
+    String sql = "update synod_step set step = ? where step_hash = ?" + condition;
+    try (PreparedStatement update = connection.prepareStatement(sql)) {
+      update.setString(1, name);
+      update.setString(2, hash(key));
+      return update.executeUpdate() == 1;
     }
   }
 
@@ -275,14 +325,8 @@ public final class StepGuard {
    */
   private static void flushAtCommit(Connection connection, String key) throws SQLException {
     if (SHOWING_UNFLUSHED_COMMITS.contains(connection.getMetaData().getDatabaseProductName())) {
-      String sql = "update synod_step set step = ? where step_hash = ?";
-      try (PreparedStatement update = connection.prepareStatement(sql)) {
-        update.setString(2, hash(key));
-        for (String name : List.of("", shown(key))) {
-          update.setString(1, name);
-          update.executeUpdate();
-        }
-      }
+      rename(connection, key, "", "");
+      rename(connection, key, shown(key), "");
     }
   }
 

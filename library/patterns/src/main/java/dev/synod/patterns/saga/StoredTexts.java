@@ -23,13 +23,15 @@ import java.util.regex.Pattern;
  *     the id
  * @param context the diagnostic context of the thread that started the saga
  * @param waits the current wait, and the signals received
+ * @param run what the idempotency keys of the steps depend on
  */
 record StoredTexts(
     List<String> interventions,
     Attempt attempt,
     long before,
     Map<String, String> context,
-    StoredWaits waits) {
+    StoredWaits waits,
+    StoredRun run) {
 
   /** The room for the context, in characters of its stored form. */
   private static final int MOST_CONTEXT = 1_500;
@@ -44,7 +46,7 @@ record StoredTexts(
 
   /** The texts of a new saga. */
   static final StoredTexts NONE =
-      new StoredTexts(List.of(), Attempt.FIRST, 0, Map.of(), StoredWaits.NONE);
+      new StoredTexts(List.of(), Attempt.FIRST, 0, Map.of(), StoredWaits.NONE, StoredRun.NONE);
 
   StoredTexts {
     interventions = interventions.stream().map(Progress::cut).toList();
@@ -53,15 +55,20 @@ record StoredTexts(
 
   /** Returns these texts for another attempt, which also ends the current wait. */
   StoredTexts with(Attempt other) {
-    return new StoredTexts(interventions, other, before, context, waits.with(Optional.empty()));
+    return new StoredTexts(
+        interventions, other, before, context, waits.with(Optional.empty()), run);
   }
 
   StoredTexts with(StoredWaits others) {
-    return new StoredTexts(interventions, attempt, before, context, others);
+    return new StoredTexts(interventions, attempt, before, context, others, run);
+  }
+
+  StoredTexts with(StoredRun other) {
+    return new StoredTexts(interventions, attempt, before, context, waits, other);
   }
 
   StoredTexts following(long revision) {
-    return new StoredTexts(interventions, attempt, revision, context, waits);
+    return new StoredTexts(interventions, attempt, revision, context, waits, run);
   }
 
   /**
@@ -78,7 +85,7 @@ record StoredTexts(
         left -= text.length();
       }
     }
-    return new StoredTexts(interventions, attempt, before, fitting, waits);
+    return new StoredTexts(interventions, attempt, before, fitting, waits, run);
   }
 
   private static String stored(Map.Entry<String, String> entry) {
@@ -91,14 +98,15 @@ record StoredTexts(
   StoredTexts after(String intervention) {
     List<String> more = new ArrayList<>(interventions);
     more.add(intervention);
-    return new StoredTexts(more, attempt, before, context, waits);
+    return new StoredTexts(more, attempt, before, context, waits, run);
   }
 
-  /** Returns all texts in their stored form. */
-  List<String> all() {
+  /** Returns all texts in their stored form, for data of the given version. */
+  List<String> all(int version) {
     List<String> all = new ArrayList<>(interventions);
     context.entrySet().forEach(entry -> all.add(stored(entry)));
     all.addAll(waits.all());
+    all.addAll(run.all(version));
     if (before != 0) {
       all.add("after revision " + before);
     }
@@ -121,8 +129,10 @@ record StoredTexts(
     long before = 0;
     Map<String, String> context = new LinkedHashMap<>();
     StoredWaits waits = StoredWaits.NONE;
+    StoredRun run = StoredRun.NONE;
     for (String text : all) {
       Optional<StoredWaits> more = waits.read(text);
+      Optional<StoredRun> ofRun = run.read(text);
       Matcher tried = ATTEMPT.matcher(text);
       Matcher reused = BEFORE.matcher(text);
       Matcher entry = CONTEXT.matcher(text);
@@ -140,11 +150,13 @@ record StoredTexts(
             URLDecoder.decode(entry.group(2), StandardCharsets.UTF_8));
       } else if (more.isPresent()) {
         waits = more.get();
+      } else if (ofRun.isPresent()) {
+        run = ofRun.get();
       } else if (!text.equals(HANDED_OVER) && !CRASHES.matcher(text).matches()) {
         interventions.add(text);
       }
     }
-    return new StoredTexts(interventions, attempt, before, context, waits);
+    return new StoredTexts(interventions, attempt, before, context, waits, run);
   }
 
   private static int crashes(List<String> all) {

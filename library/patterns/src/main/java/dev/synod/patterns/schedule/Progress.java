@@ -32,6 +32,11 @@ record Progress(
     return owed.isEmpty() ? next : Optional.of(owed.getFirst());
   }
 
+  /** Returns whether the schedule has ended, and its last occurrence has yet to be enqueued. */
+  boolean owesOnlyTheLast() {
+    return next.isEmpty() && owed.size() == 1;
+  }
+
   boolean isDue(Instant now) {
     return pending().filter(time -> !time.isAfter(now)).isPresent();
   }

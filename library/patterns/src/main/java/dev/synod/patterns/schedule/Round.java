@@ -155,7 +155,9 @@ final class Round {
       return;
     }
     Optional<Duration> unfinished = state.unfinished(store);
-    if (unfinished.isPresent() && state.definition().overlap() == Overlap.WAIT) {
+    boolean waits =
+        state.definition().overlap() == Overlap.WAIT || state.progress().owesOnlyTheLast();
+    if (unfinished.isPresent() && waits) {
       // Short tasks follow each other closely, and long ones cause few reads.
       recheckWithin(unfinished.get().dividedBy(4).plusMillis(MIN_RECHECK_MILLIS));
       return;

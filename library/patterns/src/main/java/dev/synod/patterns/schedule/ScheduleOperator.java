@@ -1,9 +1,12 @@
 package dev.synod.patterns.schedule;
 
+import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Pause;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.schedule.ScheduleStatus.State;
 import dev.synod.patterns.schedule.StoredSchedules.Row;
+import dev.synod.patterns.task.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -136,7 +139,8 @@ public final class ScheduleOperator {
       }
       Occurrence extra = new Occurrence(name, table.now(), true);
       ScheduleState after = state.enqueued(extra);
-      boolean added = editor.replace(row.revision(), after, Optional.of(state.task(extra)));
+      NewTask task = StoredPayload.identified(state.task(extra), new JvmHost());
+      boolean added = editor.replace(row.revision(), after, Optional.of(task));
       return added ? Optional.of(extra.taskId()) : Optional.empty();
     });
   }

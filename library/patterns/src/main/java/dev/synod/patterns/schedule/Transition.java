@@ -3,6 +3,7 @@ package dev.synod.patterns.schedule;
 import dev.synod.patterns.observation.SkippedOccurrences;
 import dev.synod.patterns.observation.SkippedOccurrences.Reason;
 import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.task.StoredPayload;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +84,9 @@ final class Transition {
     state = state.with(state.progress().owing(owed.subList(1, owed.size())));
     if (missed && state.definition().missed() == Missed.SKIP) {
       skip(Reason.MISSED, due);
+    } else if (overlapping && state.progress().pending().isEmpty()) {
+      // No later run would cover the period of the last occurrence.
+      state = state.with(state.progress().owing(owed));
     } else if (overlapping) {
       skip(Reason.OVERLAP, due);
     } else {
@@ -125,7 +129,8 @@ final class Transition {
 
   /** Stores the change, and returns false if another process has changed the schedule first. */
   boolean commit(TaskQueues queues, long revision) {
-    if (!StoredSchedules.replace(queues.runtime().store(), revision, state, task)) {
+    Optional<NewTask> added = task.map(it -> StoredPayload.identified(it, queues.runtime().host()));
+    if (!StoredSchedules.replace(queues.runtime().store(), revision, state, added)) {
       return false;
     }
     if (task.isPresent()) {

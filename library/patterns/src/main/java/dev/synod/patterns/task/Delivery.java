@@ -14,7 +14,9 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskOptions.AfterDeadLetter;
 import dev.synod.patterns.task.TaskProblem.Kind;
 import dev.synod.patterns.work.Deadline;
+import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.UnitOfWork;
+import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -68,17 +70,18 @@ record Delivery<T>(
       return Optional.of(leaveToOthers(held, unreadable));
     }
     Scope context = DiagnosticContext.INSTALLED.restoreForTask(queue, envelope.context());
-    Scope unit = unitOf(held).enter();
+    UnitOfWork unit =
+        UnitOfWork.NONE
+            .attemptOf(new TaskRun(runtime, queue, held, envelope.run()))
+            .timingOutAt(
+                new Deadline(runtime.host(), held.startedAt + options.timeout().toNanos()));
+    KeyedRequests requests = unit.requests().orElseThrow();
+    held.requests = requests;
+    Scope entered = unit.enter();
     try (context;
-        unit) {
-      return attempt(held, payload);
+        entered) {
+      return attempt(held, payload, requests);
     }
-  }
-
-  private UnitOfWork unitOf(HeldTask held) {
-    return UnitOfWork.NONE
-        .identifiedBy("task", queue, held.task().lease().id())
-        .timingOutAt(new Deadline(runtime.host(), held.startedAt + options.timeout().toNanos()));
   }
 
   /** Returns a task to the queue, because a newer instance may be able to read it. */
@@ -110,21 +113,23 @@ record Delivery<T>(
   }
 
   /** Events are reported before the span ends, so that their log lines have its trace ID. */
-  private Optional<Settlement> attempt(HeldTask held, T payload) {
+  private Optional<Settlement> attempt(HeldTask held, T payload, KeyedRequests requests) {
     String id = held.task().lease().id();
     Observer observer = runtime.observer();
     Observer.Span span = observer.beginTask(queue, id, held.task().attempt());
     Throwable error = null;
     try {
-      Optional<Settlement> settlement = call(held, payload);
+      Optional<Settlement> settlement = call(held, payload, requests);
       if (!held.tryDecide()) {
         return Optional.empty();
       }
       observer.happened(new TaskEvent.Succeeded(queue, id, nanos(held)));
       return settlement;
-    } catch (TaskPostponedException postponed) {
-      return held.tryDecide() ? Optional.of(postponed(held, postponed.delay())) : Optional.empty();
-    } catch (Throwable failure) { // An error in one handler must not stop the queue.
+    } catch (Throwable thrown) { // An error in one handler must not stop the queue.
+      Throwable failure = requests.decisiveFailure(thrown);
+      if (failure instanceof TaskPostponedException later) {
+        return held.tryDecide() ? Optional.of(postponed(held, later.delay())) : Optional.empty();
+      }
       error = failure;
       return held.tryDecide() ? threw(held, failure) : Optional.empty();
     } finally {
@@ -135,6 +140,9 @@ record Delivery<T>(
   private Optional<Settlement> threw(HeldTask held, Throwable failure) {
     if (failure instanceof TakenOverException) {
       return lost(held);
+    }
+    if (failure instanceof UnsafeRequestException) {
+      return Optional.of(failed(held, failure));
     }
     return switch (held.interruption()) {
       case NONE -> Optional.of(failed(held, failure));
@@ -172,17 +180,36 @@ record Delivery<T>(
   Settlement postponed(HeldTask held, Duration delay) {
     TaskLease lease = held.task().lease();
     runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), nanos(held)));
+    KeyedRequests requests = held.requests;
+    if (held.task().attempt() == 1 && requests != null && requests.anyMayHaveArrived()) {
+      // The next claim is attempt 1 again, and must not take its requests for the first ones.
+      String note = held.history.note(SurveyedTask.POSTPONED);
+      if (!tryAnnotate(held, note)) {
+        return new Settlement.Retry(lease, delay, held.history.returned(1).note("postponed"));
+      }
+    }
     return new Settlement.Postponed(lease, delay);
   }
 
-  private Optional<Settlement> call(HeldTask held, T payload) throws Exception {
+  private boolean tryAnnotate(HeldTask held, String note) {
+    try {
+      return annotate(held, note);
+    } catch (StoreException failure) {
+      return false;
+    }
+  }
+
+  private Optional<Settlement> call(HeldTask held, T payload, KeyedRequests requests)
+      throws Exception {
     ClaimedTask claimed = held.task();
     TaskLease lease = claimed.lease();
     Optional<String> key = Optional.ofNullable(claimed.key());
     Task task = new Task(queue, lease.id(), key, claimed.attempt(), lease.token(), claimed.age());
+    requests.run().id().ifPresent(run -> RunIds.register(task, run));
     return switch (handler) {
       case Plain<T>(TaskHandler<T> code) -> {
         code.handle(payload, task);
+        requests.requireNotStopped();
         yield Optional.of(new Settlement.Completed(lease));
       }
       // If the response to the commit is lost, the retry that follows has no effect, because the
@@ -203,6 +230,7 @@ record Delivery<T>(
                           lease,
                           lent -> {
                             code.handle(payload, task, lent);
+                            requests.requireNotStopped();
                             return true;
                           });
                 }
@@ -227,6 +255,9 @@ record Delivery<T>(
     runtime
         .observer()
         .happened(new TaskEvent.Failed(queue, lease.id(), attempt, failure, nanos(held)));
+    if (failure instanceof UnsafeRequestException unsafe) {
+      return dead(lease, String.valueOf(unsafe.getMessage()));
+    }
     String reason = Failure.describe(failure);
     AttemptHistory history = held.history.returned(attempt);
     if (failure instanceof TaskRejectedException || history.failed() >= options.attempts()) {

@@ -286,7 +286,9 @@ final class Dispatcher {
   private void schedule(Poll request, Poll.Response response, long sent) {
     long now = host.nanoTime();
     long interval = delivery.options().pollInterval().toNanos();
-    position.searched(request.from(), response.position(), sent, now);
+    // An empty poll must not move the search past a task whose transaction has yet to commit.
+    long reached = response.claimed().isEmpty() ? request.from() : response.position();
+    position.searched(request.from(), reached, sent, now);
     pauseNanos =
         expecting.getAndSet(false) ? FIRST_PAUSE_NANOS : Math.min(interval, 2 * pauseNanos);
     searchAt = now + pauseNanos;

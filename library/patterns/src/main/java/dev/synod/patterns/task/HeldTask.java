@@ -3,6 +3,7 @@ package dev.synod.patterns.task;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.StackSample;
 import dev.synod.patterns.queue.ClaimedTask;
+import dev.synod.patterns.work.KeyedRequests;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ final class HeldTask {
 
   volatile AttemptHistory history = AttemptHistory.NONE;
   volatile @Nullable OpenTransaction transaction;
+
+  /** The requests that the handler has sent, or null if it has not started. */
+  volatile @Nullable KeyedRequests requests;
 
   /** Why the attempt failed, for {@link TestTasks}. */
   volatile @Nullable Throwable failure;

@@ -1,9 +1,12 @@
 package dev.synod.patterns.task;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.host.Host;
 import dev.synod.patterns.idempotency.JsonMapping;
 import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.work.StrictMode;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +53,18 @@ public final class StoredPayload {
   public static Bytes withContext(Bytes stored, String key, String value) {
     Envelope plain = Envelope.decode(stored);
     Map<String, String> context = Collections.singletonMap(key, value);
-    return new Envelope(plain.codec(), plain.version(), context, plain.body()).encode();
+    return new Envelope(plain.codec(), plain.version(), context, plain.body(), plain.run())
+        .encode();
+  }
+
+  /** Returns a task with a new run ID, or unchanged outside strict mode. */
+  @Internal
+  public static NewTask identified(NewTask task, Host host) {
+    if (!StrictMode.isEnabled()) {
+      return task;
+    }
+    Bytes payload = Envelope.decode(task.payload()).identified(host, task.delay()).encode();
+    return new NewTask(task.queue(), task.id(), task.key(), payload, task.delay());
   }
 
   /** Returns an entry of a stored payload's context. */

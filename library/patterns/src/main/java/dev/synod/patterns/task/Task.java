@@ -1,6 +1,8 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.work.KeyDigest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,7 +17,27 @@ import java.util.Optional;
  */
 public record Task(
     String queue, String id, Optional<String> key, int attempt, long fencingToken, Duration age) {
-  /** Returns a key that is the same for all attempts and differs between tasks and queues. */
+  /**
+   * Returns the idempotency key to send to other services, which is the same in all attempts. For
+   * several requests to one service, append a different suffix to each.
+   *
+   * <p>If the task was added with {@code synod.strict=true}, the key is a UUID that no other task
+   * has, even in another database or with a reused ID. Any other task keeps the key {@code
+   * QUEUE:ID}, and so does an instance that a test has created.
+   */
+  public String uniqueKey() {
+    return RunIds.of(this)
+        .map(run -> KeyDigest.of(List.of("task", queue, id, run)))
+        .orElseGet(this::idempotencyKey);
+  }
+
+  /**
+   * Returns the key {@code QUEUE:ID}.
+   *
+   * @deprecated tasks in different databases, or with a reused ID, share this key; use {@link
+   *     #uniqueKey}
+   */
+  @Deprecated
   public String idempotencyKey() {
     return queue + ":" + id;
   }

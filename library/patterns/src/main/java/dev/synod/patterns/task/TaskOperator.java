@@ -33,6 +33,8 @@ public final class TaskOperator {
   /** The maximum number of tasks that one call to {@link #list} examines. */
   public static final int MAX_SCAN = 5_000;
 
+  private static final String EARLIER = "; earlier: ";
+
   private final TaskStore store;
   private final Host host;
   private final Paging paging;
@@ -328,8 +330,13 @@ public final class TaskOperator {
   }
 
   static String note(StoredTask task, Resolution resolution, String who) {
-    String earlier = task.note().isEmpty() ? "" : "; earlier: " + task.note();
+    String earlier = task.note().isEmpty() ? "" : EARLIER + task.note();
     return Delivery.storable(word(resolution) + " by " + who.strip() + earlier);
+  }
+
+  /** Returns whether a note is that of a retry, of a task whose failure begins with a text. */
+  static boolean isRetryAfter(String note, String failure) {
+    return note.startsWith(word(Resolution.RETRY) + " by ") && note.contains(EARLIER + failure);
   }
 
   private static String word(Enum<?> constant) {

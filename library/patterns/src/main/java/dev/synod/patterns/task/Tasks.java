@@ -1,5 +1,6 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.TaskEvent;
@@ -10,6 +11,7 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -130,6 +132,15 @@ public final class Tasks<T> {
     return with(placement.withLane(new Lane(placement.lane().priority(), tenant)));
   }
 
+  /**
+   * Returns a view whose tasks get no run ID, because their handler derives no idempotency keys.
+   * Workers of earlier releases can run these tasks even in strict mode.
+   */
+  @Internal
+  public Tasks<T> withoutRunIds() {
+    return with(placement.withoutRunId());
+  }
+
   private Tasks<T> with(Placement other) {
     return new Tasks<>(queues, name, codec, connection, other, execution);
   }
@@ -159,14 +170,15 @@ public final class Tasks<T> {
    * @return false if a task with this ID is already stored; that task is not changed
    * @throws IllegalArgumentException if a limit is exceeded, or the payload cannot be encoded and
    *     decoded; nothing is sent to the database
+   * @throws IllegalStateException with {@code synod.strict=true}, if a canceled task has this ID
    */
   public boolean add(String id, T payload) {
     return add(List.of(prepare(id, payload, context()))) == 1;
   }
 
   /**
-   * Adds tasks in the map's order, in fewer round trips than {@link #add} takes. Only the first ten
-   * duplicates are checked for canceled tasks.
+   * Adds tasks in the map's order, in fewer round trips than {@link #add} takes. Outside strict
+   * mode, only the first ten duplicates are checked for canceled tasks.
    *
    * @param payloads the payloads by task ID
    * @return the number of tasks whose IDs were new
@@ -194,7 +206,10 @@ public final class Tasks<T> {
           invalid);
     }
     String key = placement.key();
-    return new NewTask(name, id, key, envelope.encode(), placement.delay().get());
+    Duration delay = placement.delay().get();
+    Envelope stored =
+        placement.hasRunId() ? envelope.identified(queues.runtime().host(), delay) : envelope;
+    return new NewTask(name, id, key, stored.encode(), delay);
   }
 
   private int add(List<NewTask> tasks) {
@@ -216,11 +231,11 @@ public final class Tasks<T> {
       try {
         IntStream.range(0, tasks.size())
             .filter(index -> !added.get(index))
-            .limit(MAX_EXAMINED_DUPLICATES)
+            .limit(StrictMode.isEnabled() ? tasks.size() : MAX_EXAMINED_DUPLICATES)
             .forEach(index -> reportIfCanceled(joined, tasks.get(index).id()));
       } catch (StoreException failure) {
         // The failure may have aborted an open transaction, but it cannot undo a committed insert.
-        if (!committed) {
+        if (!committed || StrictMode.isEnabled()) {
           throw failure;
         }
         queues.runtime().host().report("cannot read a duplicate in queue '" + name + "'", failure);
@@ -241,7 +256,11 @@ public final class Tasks<T> {
   private void reportIfCanceled(Connection joined, String id) {
     Optional<StoredTask> first = queues.runtime().store().find(joined, name, id);
     if (first.filter(task -> task.state() == TaskState.CANCELED).isPresent()) {
-      queues.runtime().observer().happened(new TaskEvent.CanceledIdReused(name, id));
+      TaskEvent reused = new TaskEvent.CanceledIdReused(name, id);
+      if (StrictMode.isEnabled()) {
+        throw new IllegalStateException(reused.message());
+      }
+      queues.runtime().observer().happened(reused);
     }
   }
 

@@ -5,7 +5,7 @@
  * <pre>{@code
  * TaskQueues queues = TaskQueues.over(store);
  * Tasks<Mail> mails =
- *     queues.of("mail", Mail.class, (mail, task) -> sender.send(mail, task.idempotencyKey()));
+ *     queues.of("mail", Mail.class, (mail, task) -> sender.send(mail, task.uniqueKey()));
  *
  * mails.in(connection).add("welcome-17", mail);                   // commits with the caller
  * mails.in(connection).inOrderOf("customer-4").add(id, mail);     // ordered per key

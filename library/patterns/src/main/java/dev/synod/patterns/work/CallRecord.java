@@ -2,8 +2,6 @@ package dev.synod.patterns.work;
 
 import dev.synod.patterns.framework.Scope;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What one attempt of a unit of work has sent out of the process. This class is thread-safe. */
@@ -13,20 +11,25 @@ public final class CallRecord {
   private static final AtomicInteger UNATTRIBUTED = new AtomicInteger();
 
   private final int unattributedBefore = UNATTRIBUTED.get();
-  private final List<String> identity;
-  private final Map<String, Integer> successes = new ConcurrentHashMap<>();
+  private final Run run;
+
   private final AtomicInteger pending = new AtomicInteger();
   private volatile boolean sent;
   private volatile boolean sentNonIdempotent;
   private volatile boolean rejected;
 
-  CallRecord(List<String> identity) {
-    this.identity = identity;
+  CallRecord(Run run) {
+    this.run = run;
   }
 
-  /** Returns the kind of work and its key, which are the same in every attempt. */
+  /**
+   * Returns the kind of work and its key, which are the same in every attempt.
+   *
+   * @deprecated use {@link Run#names}
+   */
+  @Deprecated
   public List<String> identity() {
-    return identity;
+    return run.names();
   }
 
   /** Records a call that is about to be sent. */
@@ -68,21 +71,20 @@ public final class CallRecord {
   }
 
   /**
-   * Returns how many equal requests have succeeded. A request after a success is a new one, and a
-   * request after a failure is a retry.
+   * Returns zero.
    *
-   * @param request a digest of the request
+   * @deprecated {@link KeyedRequests} counts equal requests
    */
+  @Deprecated
   public int successesOf(String request) {
-    return successes.getOrDefault(request, 0);
+    return 0;
   }
 
   /**
-   * Records that a request has succeeded.
+   * Has no effect.
    *
-   * @param earlier the result of {@link #successesOf} before the request was sent
+   * @deprecated {@link KeyedRequests} counts equal requests
    */
-  public void recordSuccess(String request, int earlier) {
-    successes.merge(request, earlier + 1, Math::max);
-  }
+  @Deprecated
+  public void recordSuccess(String request, int earlier) {}
 }

@@ -9,8 +9,9 @@
  *   <li>The <em>caller's deadline</em> bounds waits and calls made for a waiting caller. It never
  *       bounds work that the library has promised to finish.
  *   <li>The <em>timeout</em> of a task or a saga step bounds the calls of that attempt.
- *   <li>The <em>call record</em> has the identity that all attempts of the unit share, from which
- *       idempotency keys derive, and tracks whether anything has left the process.
+ *   <li>The <em>call record</em> tracks whether anything has left the process.
+ *   <li>The <em>run</em> has the identity that all attempts share, from which idempotency keys
+ *       derive. The <em>keyed requests</em> are those that the current attempt has sent.
  * </ul>
  */
 @Internal

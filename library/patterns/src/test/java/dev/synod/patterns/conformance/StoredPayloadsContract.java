@@ -25,7 +25,7 @@ public interface StoredPayloadsContract {
     CompletableFuture<List<Object>> received = new CompletableFuture<>();
     try (TaskQueues queues = TaskQueues.over(tasks())) {
       StoredPayloads.notes(queues)
-          .handle((note, task) -> received.complete(List.of(note, task.idempotencyKey())));
+          .handle((note, task) -> received.complete(List.of(note, task.uniqueKey())));
 
       assertThat(received.get(1, TimeUnit.MINUTES)).containsExactly(StoredPayloads.NOTE, "notes:1");
     }

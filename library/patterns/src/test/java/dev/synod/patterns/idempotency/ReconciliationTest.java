@@ -103,7 +103,9 @@ class ReconciliationTest {
             Optional.of(Instant.parse("2026-03-01T10:15:30.123456Z")));
     for (StoredOutcome outcome : List.of(new StoredOutcome.AtWork(), new StoredOutcome.Open("x"))) {
       RequestRecord released = new RequestRecord(Orders.REQUEST, outcome);
-      RequestRecord described = new RequestRecord(Orders.REQUEST, outcome, Optional.of(longest));
+      RequestRecord described =
+          new RequestRecord(
+              Orders.REQUEST, outcome, Optional.of(longest), RequestRecord.Rerun.WITH_CONTENT_KEYS);
       byte[] bytes = described.encode().toArray();
 
       assertThat(bytes).startsWith(released.encode().toArray()).hasSizeLessThan(2_700);

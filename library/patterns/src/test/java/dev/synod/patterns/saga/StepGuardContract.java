@@ -353,4 +353,49 @@ public interface StepGuardContract {
       throw failure;
     }
   }
+
+  /** A deadlock ends the transaction on most engines, and the next statement begins another. */
+  @Test
+  default void anEffectThatOutlivesItsTransactionFailsAndChangesNothing() throws Exception {
+    StepKey key = new StepKey("order", "17", "debit");
+    StepGuard.Effect debit = connection -> effect(connection, "debit", 1);
+    StepGuard.Effect rolledBack =
+        connection -> {
+          debit.on(connection);
+          connection.rollback();
+          debit.on(connection);
+        };
+
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(() -> StepGuard.once(this::connection, key, rolledBack))
+        .withMessageContaining("had rolled back its transaction");
+    assertThat(StepGuard.once(this::connection, key, debit)).isTrue();
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(() -> StepGuard.undo(this::connection, key, rolledBack));
+
+    assertThat(effects("debit")).containsExactly(1);
+    assertThat(StepGuard.undo(this::connection, key, connection -> {})).isTrue();
+  }
+
+  @Test
+  default void anEffectThatCatchesAnErrorEitherCommitsOrFails() throws Exception {
+    boolean reported;
+    try {
+      reported =
+          StepGuard.once(
+              this::connection,
+              new StepKey("order", "17", "debit"),
+              connection -> {
+                effect(connection, "debit", 1);
+                try (Statement insert = connection.createStatement()) {
+                  assertThatExceptionOfType(SQLException.class)
+                      .isThrownBy(() -> insert.execute("insert into effect values (null, null)"));
+                }
+              });
+    } catch (SQLException aborted) {
+      reported = false;
+    }
+
+    assertThat(effects("debit")).hasSize(reported ? 1 : 0);
+  }
 }

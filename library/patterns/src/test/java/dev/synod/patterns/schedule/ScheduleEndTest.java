@@ -75,4 +75,17 @@ class ScheduleEndTest {
       assertThat(world.ran).containsExactly(1_000_000L, 200L);
     });
   }
+
+  @Test
+  void theLastOccurrenceWaitsForItsPredecessorInsteadOfBeingSkipped() {
+    world.host.run(() -> {
+      world.process(endingAt(350), (occurrence, task) -> world.work(250));
+      world.until(340);
+      assertThat(world.ran).containsExactly(100L);
+
+      world.until(400);
+      assertThat(world.ran).containsExactly(100L, 300L);
+      assertThat(world.status().skipped()).isEqualTo(1);
+    });
+  }
 }

@@ -4,13 +4,17 @@ import static dev.synod.patterns.task.QueueWorld.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.queue.Dispatch;
+import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -220,5 +224,40 @@ class DispatcherTest {
       world.host.sleep(Duration.ofMillis(8_001));
       assertThat(world.handled).containsExactly("soon", "later");
     });
+  }
+
+  @Test
+  void aPollThatClaimsNothingDoesNotMoveTheSearch() {
+    QueueWorld idle = new QueueWorld();
+    List<Long> starts = new ArrayList<>();
+    idle.host.run(() -> {
+      TaskStore advancing =
+          Forwarding.to(
+              TaskStore.class,
+              idle.store,
+              (method, arguments, target) -> {
+                if (!method.equals("dispatch")) {
+                  return target.proceed();
+                }
+                starts.add(((Dispatch) arguments[0]).poll().from());
+                idle.host.sleep(Duration.ofMillis(5));
+                return Dispatch.Result.of(
+                    new Poll.Response(List.of(), List.of(), 7, Optional.empty()));
+              });
+      TaskQueues queues =
+          new TaskQueues(
+              new TaskRuntime(
+                  advancing,
+                  TaskTransactions.explicit(advancing),
+                  idle.host,
+                  idle,
+                  TaskRuntime.Settings.NONE));
+      queues.of("mail", QueueWorld.Mail.class, idle::record);
+      queues.start();
+      queues.wake("mail");
+      idle.pass(1);
+    });
+
+    assertThat(starts).hasSizeGreaterThan(3).containsOnly(0L);
   }
 }

@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,7 +37,7 @@ import org.springframework.core.env.Environment;
       "org.springframework.boot.actuate.autoconfigure.metrics"
           + ".CompositeMeterRegistryAutoConfiguration"
     })
-@RegisterReflectionForBinding(CallAutoConfiguration.Further.class)
+@RegisterReflectionForBinding({CallAutoConfiguration.Further.class, KeySettings.class})
 @EnableConfigurationProperties(CallProperties.class)
 public final class CallAutoConfiguration {
 
@@ -58,7 +59,7 @@ public final class CallAutoConfiguration {
 
   @Bean
   SmartInitializingSingleton synodServiceNameCheck(ObjectProvider<CallPolicies> policies) {
-    return () -> policies.ifUnique(CallPolicies::reportUnusedNames);
+    return () -> policies.ifUnique(CallPolicies::reportAtStartup);
   }
 
   @Bean
@@ -81,8 +82,13 @@ public final class CallAutoConfiguration {
       @Nullable ObservationRegistry observations) {
     Map<String, Further> further =
         binder.bind("synod.calls", Bindable.mapOf(String.class, Further.class)).orElse(Map.of());
+    Map<String, KeySettings> keys =
+        binder
+            .bind("synod.calls", Bindable.mapOf(String.class, KeySettings.class))
+            .orElse(Map.of());
     Map<String, Dependency> dependencies = new TreeMap<>();
-    ServiceSettings.including(further.keySet(), properties)
+    ServiceSettings.including(
+            Stream.concat(further.keySet().stream(), keys.keySet().stream()).toList(), properties)
         .forEach((name, service) ->
             dependencies.put(
                 name,
@@ -90,6 +96,7 @@ public final class CallAutoConfiguration {
                     name,
                     service,
                     further.getOrDefault(name, Further.NONE),
+                    keys.get(name),
                     store,
                     meters,
                     observations)));
@@ -112,7 +119,8 @@ public final class CallAutoConfiguration {
    * @param retryOn Failures to retry. With {@code own-failures}, timeouts are not retried.
    * @param idempotent Whether the interceptor may repeat a request that has no idempotency key. By
    *     default, POST and PATCH are not repeated.
-   * @param idempotencyKey Whether the interceptor adds a missing Idempotency-Key header.
+   * @param idempotencyKey Whether the interceptor adds a missing Idempotency-Key header. Set {@code
+   *     synod.strict} as well, because the keys that derive from a request's body are deprecated.
    */
   @Internal
   public record Further(

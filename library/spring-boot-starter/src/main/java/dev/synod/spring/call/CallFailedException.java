@@ -2,8 +2,9 @@ package dev.synod.spring.call;
 
 /**
  * Thrown by the {@link CallInterceptors} if a service is unavailable or responds with a server
- * error, after all retries. Catch it to use a fallback. If there was a response, one of the causes
- * is a {@code RestClientResponseException} with its status and body.
+ * error, or with a client error that leaves the outcome of an earlier request with the same key
+ * unknown, after all retries. Catch it to use a fallback. If there was a response, one of the
+ * causes is a {@code RestClientResponseException} with its status and body.
  */
 public final class CallFailedException extends RuntimeException {
 
@@ -11,7 +12,10 @@ public final class CallFailedException extends RuntimeException {
 
   /** Why a call failed. */
   public enum Reason {
-    /** The call was not sent, because of the bulkhead, the circuit breaker or the deadline. */
+    /**
+     * The call was not sent, because of the bulkhead, the circuit breaker or the deadline. No
+     * earlier attempt is known to have sent its idempotency key.
+     */
     REFUSED,
     /** No response arrived in time. The call may have taken effect. */
     TIMED_OUT,

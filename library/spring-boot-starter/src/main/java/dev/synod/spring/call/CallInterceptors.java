@@ -9,7 +9,8 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
  * <p>An interceptor enforces the timeout and the bulkhead, sends the remaining time and an
  * idempotency key, and retries if that is safe, no earlier than {@code Retry-After} allows. It
  * throws {@link CallFailedException} for status 429, any 5xx status, and any failure without a
- * response.
+ * response. It also does so for a client error such as 409, if an earlier request with the same key
+ * may have taken effect.
  *
  * <p>Add it after all other interceptors, because each attempt runs in its own virtual thread. That
  * is how a timeout ends a blocked read with any HTTP client. The timeout includes the response
@@ -17,6 +18,13 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
  * CallPolicies}, it makes one attempt, so that retries do not multiply.
  */
 public final class CallInterceptors {
+
+  /**
+   * The request header that tells the requests of one task, saga step or idempotent method apart if
+   * they have the same method and path. Its value, such as an item's ID, must be the same in every
+   * attempt. The interceptor derives the idempotency key from it, and does not send it.
+   */
+  public static final String REQUEST_NAME = "Synod-Request-Name";
 
   private final CallPolicies policies;
 

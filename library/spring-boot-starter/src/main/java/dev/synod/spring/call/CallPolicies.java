@@ -1,7 +1,10 @@
 package dev.synod.spring.call;
 
 import dev.synod.patterns.call.Calls;
+import dev.synod.patterns.work.StrictMode;
+import dev.synod.patterns.work.UnitOfWork;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,6 +34,9 @@ public final class CallPolicies {
   }
 
   static CallPolicies of(Map<String, Dependency> configured) {
+    if (!configured.isEmpty()) {
+      UnitOfWork.expectDerivedKeys();
+    }
     Map<String, Calls> services = new TreeMap<>();
     configured.forEach((name, dependency) -> services.put(name, dependency.calls()));
     return new CallPolicies(services, configured);
@@ -76,10 +82,27 @@ public final class CallPolicies {
     return found;
   }
 
+  void reportAtStartup() {
+    reportUnusedNames();
+    List<String> keyed =
+        configured.keySet().stream().filter(name -> configured.get(name).addsKeys()).toList();
+    if (!keyed.isEmpty() && !StrictMode.isEnabled()) {
+      LoggerFactory.getLogger(CallPolicies.class)
+          .warn(
+              "The idempotency keys for {} derive from the body of each request. These keys are"
+                  + " deprecated: a retry with a generated ID or a timestamp takes effect twice,"
+                  + " and an equal request of another tenant is dropped. Set synod.strict=true."
+                  + " Before you do, give a {} header to each request that a task, saga step or"
+                  + " @Idempotent method sends to the same path as another one.",
+              String.join(", ", keyed),
+              CallInterceptors.REQUEST_NAME);
+    }
+  }
+
   /**
    * Reports the services that no bean has looked up. That is no error, since one may do so later.
    */
-  void reportUnusedNames() {
+  private void reportUnusedNames() {
     Set<String> unused = new TreeSet<>(configured.keySet());
     unused.removeAll(used);
     if (!unused.isEmpty()) {

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class Dependency {
   private final String name;
   private final CallProperties.Service service;
   private final Further further;
+  private final @Nullable KeySettings keys;
   private final @Nullable MeterRegistry meters;
   private final @Nullable ObservationRegistry observations;
   private final @Nullable SharedRateLimit permits;
@@ -58,12 +60,14 @@ final class Dependency {
       String name,
       CallProperties.Service service,
       Further further,
+      @Nullable KeySettings keys,
       Supplier<CoordinationStore> store,
       @Nullable MeterRegistry meters,
       @Nullable ObservationRegistry observations) {
     this.name = name;
     this.service = service;
     this.further = further;
+    this.keys = keys;
     this.meters = meters;
     this.observations = observations;
     String rate = further.rateLimit();
@@ -135,7 +139,12 @@ final class Dependency {
             .waitDuration(
                 Objects.requireNonNullElse(endpoint.waitDuration(), service.waitDuration()))
             .retryBudget(service.retryBudget())
-            .retryOnException(TransientFailures::include);
+            .retryOnException(TransientFailures::include)
+            .checkResponsesWith(failure -> TransientFailures.requireResult(name, failure));
+    if (keys != null) {
+      calls.resultStatuses(keys.resultStatuses());
+      Optional.ofNullable(keys.keyLifetime()).ifPresent(calls::keyLifetime);
+    }
     if (further.retryOn() == RetryOn.OWN_FAILURES) {
       calls.retryOnlyIf(failure -> !TransientFailures.isTimeout(failure));
     }
@@ -194,6 +203,10 @@ final class Dependency {
 
   Calls calls() {
     return whole.calls();
+  }
+
+  boolean addsKeys() {
+    return whole.addsKey() || endpoints.values().stream().anyMatch(Target::addsKey);
   }
 
   Target named(String endpoint) {

@@ -7,7 +7,6 @@ import dev.synod.patterns.call.DeadlineExceededException;
 import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.call.UnavailableException;
-import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.idempotency.http.IdempotentHttp;
 import dev.synod.spring.call.Dependency.Target;
 import java.io.ByteArrayInputStream;
@@ -22,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -40,18 +40,22 @@ record PolicyInterceptor(
     String service, BiFunction<String, String, Target> targets, RequestKeys keys)
     implements ClientHttpRequestInterceptor {
 
+  /** RFC 9110, section 9.2.1. */
+  private static final List<String> SAFE_METHODS = List.of("GET", "HEAD", "OPTIONS", "TRACE");
+
   /** RFC 9110, section 9.2.2. */
-  private static final List<String> IDEMPOTENT_METHODS =
-      List.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
+  private static final List<String> OTHER_IDEMPOTENT_METHODS = List.of("PUT", "DELETE");
 
   @Override
   public ClientHttpResponse intercept(
       HttpRequest request, byte[] body, ClientHttpRequestExecution execution) {
     String path = Objects.requireNonNullElse(request.getURI().getRawPath(), "");
     Target target = targets.apply(request.getMethod().name(), path.isEmpty() ? "/" : path);
+    String name = request.getHeaders().getFirst(CallInterceptors.REQUEST_NAME);
+    request.getHeaders().remove(CallInterceptors.REQUEST_NAME);
     Optional<RequestKeys.Key> key =
-        target.addsKey() && !hasKey(request)
-            ? Optional.of(keys.of(request, body))
+        (target.addsKey() || name != null) && !hasKey(request)
+            ? Optional.of(keys.of(request, name, body))
             : Optional.empty();
     key.ifPresent(added -> request.getHeaders().set(IdempotentHttp.KEY, added.value()));
     try {
@@ -74,17 +78,25 @@ record PolicyInterceptor(
       Target target, HttpRequest request, Attempt<ClientHttpResponse, IOException> attempt)
       throws IOException {
     Calls calls = target.overHttp();
-    if (Deadlines.ofJvm().isInCall()) {
+    boolean retries = !Deadlines.ofJvm().isInCall();
+    String key = request.getHeaders().getFirst(IdempotentHttp.KEY);
+    if (key != null && !isSafe(request)) {
+      return calls.withKey(key, retries, attempt);
+    }
+    if (!retries) {
       return calls.once(attempt);
     }
-    if (hasKey(request)) {
-      // The header already has the key, which need not have the syntax of Synod's keys.
-      return calls.keyed(new IdempotencyKey("in the header"), unused -> attempt.run());
-    }
     boolean idempotent =
-        Objects.requireNonNullElse(
-            target.idempotent(), IDEMPOTENT_METHODS.contains(request.getMethod().name()));
+        key != null
+            || Objects.requireNonNullElse(
+                target.idempotent(),
+                isSafe(request) || OTHER_IDEMPOTENT_METHODS.contains(request.getMethod().name()));
     return idempotent ? calls.idempotent(attempt) : calls.once(attempt);
+  }
+
+  /** Returns whether a request only reads, so that no outcome of it can be in doubt. */
+  static boolean isSafe(HttpRequest request) {
+    return SAFE_METHODS.contains(request.getMethod().name());
   }
 
   private static boolean hasKey(HttpRequest request) {
@@ -102,7 +114,14 @@ record PolicyInterceptor(
               response.getHeaders(),
               body(response));
     }
-    received.requireAnswer(hasKey(request));
+    int status = received.status.value();
+    // Whichever request has deleted the resource, it is gone.
+    boolean isDeleted =
+        request.getMethod().equals(HttpMethod.DELETE) && (status == 404 || status == 410);
+    if (hasKey(request) && !isSafe(request) && !isDeleted) {
+      received.requireResult();
+    }
+    received.requireAvailable();
     return received;
   }
 
@@ -149,25 +168,33 @@ record PolicyInterceptor(
       this.body = body;
     }
 
-    /** Status 409 with a delay means that an earlier attempt with this key is still running. */
-    void requireAnswer(boolean keyed) throws UnavailableException {
-      int code = status.value();
-      boolean busy =
-          keyed
-              && code == HttpStatus.CONFLICT.value()
-              && headers.getFirst(HttpHeaders.RETRY_AFTER) != null;
-      if (!busy && !status.is5xxServerError() && code != HttpStatus.TOO_MANY_REQUESTS.value()) {
+    void requireResult() throws UnavailableException {
+      try {
+        HttpCalls.requireResult(status.value(), this::header);
+      } catch (UnavailableException unknown) {
+        unknown.initCause(asError());
+        throw unknown;
+      }
+    }
+
+    void requireAvailable() throws UnavailableException {
+      if (!status.is5xxServerError() && status.value() != HttpStatus.TOO_MANY_REQUESTS.value()) {
         return;
       }
-      var error =
-          new RestClientResponseException("status " + code, status, text, headers, body, null);
-      if (busy || TransientFailures.include(error)) {
+      RestClientResponseException error = asError();
+      if (TransientFailures.include(error)) {
         var unavailable =
-            new UnavailableException("status " + code, HttpCalls.retryAfter(this::header));
+            new UnavailableException(
+                "status " + status.value(), HttpCalls.retryAfter(this::header));
         unavailable.initCause(error);
         throw unavailable;
       }
       throw error;
+    }
+
+    private RestClientResponseException asError() {
+      return new RestClientResponseException(
+          "status " + status.value(), status, text, headers, body, null);
     }
 
     /** A response without a date is compared with the local clock. */

@@ -1,11 +1,11 @@
 package dev.synod.spring.call;
 
+import dev.synod.patterns.idempotency.http.SortedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,10 +19,6 @@ import org.springframework.http.MediaType;
  * because two requests with one description are taken for duplicates.
  */
 final class RequestContent {
-
-  /** A string, other text without punctuation, or one character. */
-  private static final Pattern JSON_TOKEN =
-      Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|[^\"{}\\[\\],]++|.", Pattern.DOTALL);
 
   private RequestContent() {}
 
@@ -39,7 +35,7 @@ final class RequestContent {
     } else if (type.equalsTypeAndSubtype(MediaType.APPLICATION_FORM_URLENCODED)) {
       content.add(sortFields(text));
     } else if (type.getSubtype().endsWith("json")) {
-      content.add(sortMembers(JSON_TOKEN.matcher(text), ""));
+      content.add(SortedJson.of(text, Integer.MAX_VALUE).orElseThrow());
     } else {
       content.add(text);
     }
@@ -51,28 +47,5 @@ final class RequestContent {
     return Stream.of(form.split("&", -1))
         .sorted(Comparator.comparing(field -> field.split("=", 2)[0]))
         .collect(Collectors.joining("&"));
-  }
-
-  /** Returns the JSON up to a closing bracket, with the members of each object in sorted order. */
-  private static String sortMembers(Matcher tokens, String end) {
-    List<String> members = new ArrayList<>();
-    StringBuilder member = new StringBuilder();
-    while (tokens.find() && !tokens.group().equals(end)) {
-      String token = tokens.group();
-      switch (token) {
-        case "{" -> member.append('{').append(sortMembers(tokens, "}")).append('}');
-        case "[" -> member.append('[').append(sortMembers(tokens, "]")).append(']');
-        case "," -> {
-          members.add(member.toString());
-          member.setLength(0);
-        }
-        default -> member.append(token.strip());
-      }
-    }
-    members.add(member.toString());
-    if (end.equals("}")) {
-      members.sort(Comparator.naturalOrder());
-    }
-    return String.join(",", members);
   }
 }

@@ -1,16 +1,18 @@
 package dev.synod.spring.call;
 
-import dev.synod.patterns.work.CallRecord;
+import dev.synod.patterns.work.KeyDigest;
+import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.Run;
+import dev.synod.patterns.work.Run.EarlierAttempts;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.synod.patterns.work.UnsafeRequestException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpRequest;
@@ -18,24 +20,27 @@ import org.springframework.http.HttpRequest;
 /**
  * Creates the idempotency keys of the requests to one service.
  *
- * <p>In a task, a saga step or an idempotent action, a key is a digest of that unit's identity and
- * of the request, so a retry of the unit sends the same key from any instance. The digest includes
- * the content, and not the position among the unit's requests, because a retry may skip requests
- * that have succeeded. Another request would then get their key, and be taken for a duplicate.
+ * <p>A key is a digest of the run, the service, the method, the path and the request's name, so a
+ * retry sends the same key from any instance. The body is no part of it, because no digest can tell
+ * a retry from a new payment. Neither is the position among the run's requests, because a retry may
+ * skip those that have succeeded.
+ *
+ * <p>A run without an ID was stored outside strict mode, and keeps the keys that derive from the
+ * content of its requests.
  */
 final class RequestKeys {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestKeys.class);
 
   private final String service;
-  private final AtomicBoolean derivedExplained = new AtomicBoolean();
   private final AtomicBoolean equalReported = new AtomicBoolean();
   private final AtomicBoolean randomExplained = new AtomicBoolean();
+  private final AtomicBoolean unrecordedExplained = new AtomicBoolean();
 
   /**
    * A key for one request.
    *
-   * @param onSuccess makes the next equal request of the unit a new one, with another key
+   * @param onSuccess keeps the next equal request of the attempt from counting as a retry
    */
   record Key(String value, Runnable onSuccess) {}
 
@@ -43,57 +48,112 @@ final class RequestKeys {
     this.service = service;
   }
 
-  Key of(HttpRequest request, byte[] body) {
-    Optional<CallRecord> unit = UnitOfWork.current().calls();
-    if (unit.isEmpty()) {
-      explainOnce(
-          randomExplained,
-          "A request to '{}' has a random Idempotency-Key, because its thread runs no task, saga"
-              + " step or @Idempotent method. If the caller repeats its work, the service sees a"
-              + " new request. To prevent that, set the header.");
-      return new Key(UUID.randomUUID().toString(), () -> {});
+  /**
+   * Returns the key of a request.
+   *
+   * @param name the name that the application has given the request, or null
+   * @throws UnsafeRequestException if another request of the run would have the same key
+   */
+  Key of(HttpRequest request, @Nullable String name, byte[] body) {
+    KeyedRequests attempt = UnitOfWork.current().requests().orElse(null);
+    if (attempt == null || !attempt.isStored()) {
+      explainRandomKey(name);
     }
-    explainOnce(
-        derivedExplained,
-        "Requests to '{}' derive their Idempotency-Key from their task, saga step or @Idempotent"
-            + " method, and from their URL and body. If a retry changes these, as a timestamp"
-            + " does, the service sees a new request. If a task ID is reused, it can take an equal"
-            + " request for a duplicate. In both cases, set the header.");
-    CallRecord calls = unit.get();
-    String content = service + " " + digest(RequestContent.describe(request, body));
-    int earlier = calls.successesOf(content);
-    if (earlier > 0 && equalReported.compareAndSet(false, true)) {
+    if (attempt == null) {
+      return randomKey();
+    }
+    String content = KeyDigest.of(RequestContent.describe(request, body));
+    Optional<String> run = attempt.run().id();
+    if (run.isEmpty()) {
+      return ofContent(attempt, content);
+    }
+    // A retry must read the current state, and not the response that the service has stored.
+    return PolicyInterceptor.isSafe(request)
+        ? randomKey()
+        : ofIdentity(attempt, run.get(), request, name, content);
+  }
+
+  private static Key randomKey() {
+    return new Key(UUID.randomUUID().toString(), () -> {});
+  }
+
+  private Key ofIdentity(
+      KeyedRequests attempt,
+      String id,
+      HttpRequest request,
+      @Nullable String name,
+      String content) {
+    attempt.requireNotStopped();
+    Run run = attempt.run();
+    String target = request.getMethod() + " " + request.getURI().getRawPath();
+    List<String> fields = new ArrayList<>(run.names());
+    fields.addAll(List.of(id, service, target, name == null ? "unnamed" : "named " + name));
+    String key = KeyDigest.of(fields);
+    if (run.earlierAttempts() == EarlierAttempts.UNRECORDED
+        && !unrecordedExplained.getAndSet(true)) {
+      LOG.warn(
+          "A transactional @Idempotent method calls '{}'. A rollback leaves no record of that call,"
+              + " so Synod cannot check the key's lifetime, and a much later retry can take effect"
+              + " again. To prevent that, add a task that makes the call.",
+          service);
+    }
+    Optional<KeyedRequests.Request> added =
+        run.isAmbiguous(key) ? Optional.empty() : attempt.addByKey(key, name != null, content);
+    if (added.isEmpty()) {
+      var ambiguous = attempt.stop(UnsafeRequestException.ambiguous(key, advice(target, name)));
+      run.markAmbiguous(key);
+      throw ambiguous;
+    }
+    return new Key(key, added.get()::succeeded);
+  }
+
+  /** A saga stores 500 characters of a failure, so the advice precedes the path and the name. */
+  private String advice(String target, @Nullable String name) {
+    return ("Two requests would share an idempotency key, so the second was not sent. Give each its"
+            + " own %s header. The first may have taken effect, and a new name gives it a new key:"
+            + " make the code skip it before you retry, or finish the work by hand. Requests to"
+            + " '%s': %s, %s")
+        .formatted(
+            CallInterceptors.REQUEST_NAME,
+            service,
+            target,
+            name == null ? "without a name" : "named '" + name + "'");
+  }
+
+  private Key ofContent(KeyedRequests attempt, String digest) {
+    String content = service + " " + digest;
+    KeyedRequests.Request added = attempt.addByContent(content);
+    List<String> fields = new ArrayList<>(attempt.run().names());
+    if (!attempt.isStored()) {
+      added.succeeded(); // Outside a run, only Synod's own loops repeat a key.
+    } else if (added.ordinal() > 0 && !equalReported.getAndSet(true)) {
       LOG.warn(
           "One {} has sent equal requests to '{}', whose keys therefore depend on their order. If a"
               + " retry skips one that has succeeded, the service takes the next one for its"
-              + " duplicate, and does not perform it. Set the Idempotency-Key header, or put the"
-              + " item's ID into each request.",
-          calls.identity().getFirst(),
+              + " duplicate, and does not perform it. Give each request a {} header, and set"
+              + " synod.strict=true.",
+          fields.getFirst(),
+          service,
+          CallInterceptors.REQUEST_NAME);
+    }
+    fields.addAll(List.of(content, Integer.toString(added.ordinal())));
+    return new Key(KeyDigest.of(fields), added::succeeded);
+  }
+
+  private void explainRandomKey(@Nullable String name) {
+    if (name != null && StrictMode.isEnabled() && UnitOfWork.current().requests().isEmpty()) {
+      throw new IllegalStateException(
+          ("A request to '%s' has a %s header, but its thread runs no task, saga step or"
+                  + " @Idempotent method from which a key could derive. Send it from the thread of"
+                  + " that work, or set the Idempotency-Key header instead.")
+              .formatted(service, CallInterceptors.REQUEST_NAME));
+    }
+    if (!randomExplained.getAndSet(true)) {
+      LOG.info(
+          "A request to '{}' has a random Idempotency-Key, because its thread runs no task, saga"
+              + " step or @Idempotent method. If the caller repeats its work, the service sees a"
+              + " new request. To prevent that, set the header.",
           service);
     }
-    List<String> fields = new ArrayList<>(calls.identity());
-    fields.addAll(List.of(content, Integer.toString(earlier)));
-    return new Key(digest(fields).toString(), () -> calls.recordSuccess(content, earlier));
-  }
-
-  private void explainOnce(AtomicBoolean explained, String message) {
-    if (explained.compareAndSet(false, true)) {
-      LOG.info(message, service);
-    }
-  }
-
-  /** Returns a SHA-256 digest in the form of a version 4 UUID, which some services require. */
-  private static UUID digest(List<String> fields) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("SHA-256 is not available", impossible);
-    }
-    for (String field : fields) {
-      digest.update((field.length() + ":" + field).getBytes(StandardCharsets.UTF_8));
-    }
-    ByteBuffer bits = ByteBuffer.wrap(digest.digest());
-    return new UUID((bits.getLong() & ~0xF000L) | 0x4000L, (bits.getLong() >>> 2) | Long.MIN_VALUE);
   }
 }

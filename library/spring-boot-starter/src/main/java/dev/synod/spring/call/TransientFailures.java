@@ -4,10 +4,12 @@ import dev.synod.patterns.call.CallRefusedException;
 import dev.synod.patterns.call.CallsBuilder;
 import dev.synod.patterns.call.DeadlineExceededException;
 import dev.synod.patterns.call.HttpCalls;
+import dev.synod.patterns.call.UnavailableException;
 import dev.synod.spring.call.CallFailedException.Reason;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedRuntimeException;
 import org.springframework.http.HttpHeaders;
@@ -43,6 +45,21 @@ final class TransientFailures {
                     && failure.getCause() instanceof Exception cause
                 ? cause
                 : failure);
+  }
+
+  /**
+   * Throws {@link CallFailedException} if an attempt with a key has failed with a client error that
+   * leaves the outcome of its request unknown.
+   */
+  static void requireResult(String service, Exception failure) {
+    try {
+      if (WITH_WEB) {
+        OfRestClient.requireResult(failure);
+      }
+    } catch (UnavailableException unknown) {
+      unknown.initCause(failure);
+      throw new CallFailedException(service, Reason.FAILED, unknown);
+    }
   }
 
   /** After a pause of the process, an attempt's own thread can time out before its caller does. */
@@ -108,6 +125,14 @@ final class TransientFailures {
       return failure instanceof RestClientResponseException response
           && UNAVAILABLE.contains(response.getStatusCode().value())
           && !isPassedOn(response.getResponseHeaders());
+    }
+
+    static void requireResult(Exception failure) throws UnavailableException {
+      if (failure instanceof RestClientResponseException response) {
+        Optional<HttpHeaders> headers = Optional.ofNullable(response.getResponseHeaders());
+        HttpCalls.requireResult(
+            response.getStatusCode().value(), name -> headers.map(all -> all.getFirst(name)));
+      }
     }
 
     private static boolean isPassedOn(@Nullable HttpHeaders headers) {

@@ -1,6 +1,7 @@
 package dev.synod.spring.idempotency;
 
 import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.spring.transaction.LiveTransaction;
 import dev.synod.spring.transaction.RequiredIsolation;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -76,6 +78,9 @@ final class DatabaseAttempt implements RecordTransactions.Attempt, TransactionSy
         }
         joined = idempotency.joining(connection);
         result = work.run(this);
+        if (status.isNewTransaction()) {
+          LiveTransaction.checkAfterCallbacks(connection);
+        }
       } finally {
         DataSourceUtils.releaseConnection(connection, declared.database());
       }
@@ -160,6 +165,22 @@ final class DatabaseAttempt implements RecordTransactions.Attempt, TransactionSy
   @Override
   public Idempotency idempotency() {
     return Objects.requireNonNull(joined);
+  }
+
+  @Override
+  public <T> T runWithoutRecord(Callable<T> call) throws Exception {
+    if (!status.isNewTransaction()) {
+      return call.call();
+    }
+    Connection connection = connection();
+    try {
+      LiveTransaction watched = LiveTransaction.watch(connection);
+      T result = call.call();
+      watched.require();
+      return result;
+    } finally {
+      DataSourceUtils.releaseConnection(connection, declared.database());
+    }
   }
 
   @Override

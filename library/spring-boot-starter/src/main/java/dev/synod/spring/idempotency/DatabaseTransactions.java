@@ -3,6 +3,7 @@ package dev.synod.spring.idempotency;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.work.UnitOfWork;
 import dev.synod.spring.transaction.SpringTransactions;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,12 +46,14 @@ final class DatabaseTransactions implements RecordTransactions.Boundary {
   }
 
   private <T> T runWithRetries(RecordTransactions.Work<T> work) throws Exception {
-    for (int number = 1; ; number++) {
+    UnitOfWork unit = UnitOfWork.current().inNewLoop();
+    for (int number = 1; ; number++, unit = unit.repeated()) {
       DefaultTransactionDefinition definition =
           new DefaultTransactionDefinition(declared.definition());
       definition.setIsolationLevel(level.get());
       DatabaseAttempt attempt = new DatabaseAttempt(declared, definition, number < MOST_ATTEMPTS);
-      try {
+      Scope entered = unit.enter();
+      try (entered) {
         return attempt.run(idempotency, work);
       } catch (Exception failure) {
         attempt.missingLevel().ifPresent(missing -> level.accumulateAndGet(missing, Math::max));

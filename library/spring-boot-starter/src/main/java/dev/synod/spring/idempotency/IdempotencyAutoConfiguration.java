@@ -139,6 +139,7 @@ public final class IdempotencyAutoConfiguration {
       Leases there =
           new Leases(inDatabase.store(), leases.host(), leases.observer(), leases.options());
       Idempotency idempotency = new Idempotency(there, properties.options(), classifier);
+      idempotency.prepareKeys();
       return method ->
           new DatabaseTransactions(
               DeclaredTransaction.of(method, database, beans), idempotency, leases.host());

@@ -161,7 +161,14 @@ final class IdempotentEndpoints implements HandlerAdapter, Ordered {
     HttpResponse in(RecordTransactions.Attempt attempt, EndpointRun run) throws Exception {
       run.discardEarlierAttempt();
       HttpResponse response =
-          http(attempt.idempotency()).handle(scope, request, (same, context) -> run.runIn(attempt));
+          http(attempt.idempotency())
+              .handle(
+                  scope,
+                  request,
+                  (same, context) ->
+                      context.isPresent()
+                          ? run.runIn(attempt)
+                          : attempt.runWithoutRecord(() -> run.runIn(attempt)));
       if (run.isReplacedBy(response)) {
         throw new IllegalStateException(
             "The idempotency record for " + scope.operation() + " was not stored");

@@ -1,5 +1,7 @@
 package dev.synod.spring.idempotency;
 
+import dev.synod.patterns.work.StrictMode;
+import dev.synod.spring.StartRefusedException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +32,9 @@ import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.BackOffExecution;
 
 /**
- * Warns if the container of an {@link Idempotent} listener discards the records that fail. Spring
- * has no accessors for these settings, so this class reads fields, and says so if it cannot.
+ * Warns, or in strict mode fails, if the container of an {@link Idempotent} listener discards the
+ * records that fail. Spring has no accessors for these settings, so this class reads fields, and
+ * says so if it cannot.
  */
 final class KafkaErrorHandlers {
 
@@ -52,6 +55,8 @@ final class KafkaErrorHandlers {
       if (!methods.isEmpty()) {
         new KafkaErrorHandlers(String.join(", ", methods)).inspect(handlerOf(container));
       }
+    } catch (StartRefusedException loss) {
+      throw loss;
     } catch (RuntimeException | LinkageError unreadable) {
       LOG.warn(
           "Cannot check whether the Kafka listener container '{}' discards records that fail: {}",
@@ -100,7 +105,7 @@ final class KafkaErrorHandlers {
   private void inspect(Object handler) {
     switch (handler) {
       case FailedRecordProcessor retrying -> inspectRetries(retrying);
-      case CommonLoggingErrorHandler logging -> warn("after its first failure");
+      case CommonLoggingErrorHandler logging -> report("after its first failure");
       case CommonMixedErrorHandler mixed -> inspect(field(mixed, "recordErrorHandler"));
       case CommonDelegatingErrorHandler delegating -> {
         inspect(field(delegating, "defaultErrorHandler"));
@@ -127,13 +132,13 @@ final class KafkaErrorHandlers {
     BackOffExecution pauses = ((BackOff) field(tracker, "backOff")).start();
     for (int attempt = 1; attempt < MANY_ATTEMPTS; attempt++) {
       if (pauses.nextBackOff() == BackOffExecution.STOP) {
-        warn("after attempt " + attempt + ", for example during a database outage");
+        report("after attempt " + attempt + ", for example during a database outage");
         return;
       }
     }
     Class<?> function = field(handler, "userBackOffFunction").getClass();
     if (!retriesEverything(handler)) {
-      warn("whose exception is not retryable, such as a conversion error");
+      report("whose exception is not retryable, such as a conversion error");
     } else if (!function.getNestHost().equals(FailedRecordProcessor.class)) {
       notChecked("backoff function");
     }
@@ -147,14 +152,18 @@ final class KafkaErrorHandlers {
         && !((Map<?, ?>) field(classifier, own ? "entries" : "classified")).containsValue(false);
   }
 
-  private void warn(String when) {
-    LOG.warn(
-        "The @Idempotent listener {} can lose records: its error handler discards a record {}."
-            + " Define a DefaultErrorHandler bean with a DeadLetterPublishingRecoverer and"
+  private void report(String when) {
+    String loss =
+        "The @Idempotent listener %s can lose records: its error handler discards a record %s."
+            .formatted(listener, when);
+    String remedy =
+        "Define a DefaultErrorHandler bean with a DeadLetterPublishingRecoverer and"
             + " FixedBackOff.UNLIMITED_ATTEMPTS, as in Synod's outbox guide. If you create the"
-            + " container factory yourself, call its setCommonErrorHandler.",
-        listener,
-        when);
+            + " container factory yourself, call its setCommonErrorHandler.";
+    if (StrictMode.isEnabled()) {
+      throw new StartRefusedException(loss, remedy, null);
+    }
+    LOG.warn("{} {}", loss, remedy);
   }
 
   private void notChecked(String part) {

@@ -141,7 +141,8 @@ final class KeyedMethod implements MethodInterceptor {
 
     Optional<Object> run(Optional<Request> request) throws Exception {
       deferAcknowledgments();
-      Optional<Object> result = request.isPresent() ? once(request.get()) : proceed();
+      Optional<Object> result =
+          request.isPresent() ? once(request.get()) : attempt.runWithoutRecord(this::proceed);
       acknowledgments.forEach(each -> attempt.onCommit(each::committed));
       return result;
     }

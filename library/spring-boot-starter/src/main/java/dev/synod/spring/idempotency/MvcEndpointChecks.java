@@ -1,5 +1,6 @@
 package dev.synod.spring.idempotency;
 
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.StartRefusedException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,7 +86,9 @@ record MvcEndpointChecks(
     }
   }
 
-  /** Tenants whose users have distinct names are already separate, so then it only warns. */
+  /**
+   * Tenants whose users have distinct names are already separate, so only strict mode refuses them.
+   */
   private void checkTenantHeaders(AnnotatedMethod endpoint, HandlerMethod handler) {
     if (Stream.of(handler.getMethodParameters()).noneMatch(MvcEndpointChecks::isTenantHeader)) {
       return;
@@ -96,7 +99,7 @@ record MvcEndpointChecks(
                 + " responses",
             "Define an IdempotencyScopeResolver bean that returns the tenant, or an empty string if"
                 + " keys are already unique across tenants.");
-    if (!mayHaveUsers) {
+    if (!mayHaveUsers || StrictMode.isEnabled()) {
       throw refusal;
     }
     LOG.warn("{} {}", refusal.getMessage(), refusal.action());

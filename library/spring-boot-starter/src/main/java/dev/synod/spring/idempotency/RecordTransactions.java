@@ -5,6 +5,7 @@ import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.idempotency.IdempotencyOptions;
 import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.lease.Leases;
+import java.util.concurrent.Callable;
 
 /**
  * Commits the record of a call together with its effects. It refers to no class of spring-tx, which
@@ -34,6 +35,11 @@ interface RecordTransactions {
 
     /** Returns the instance that writes its records in this transaction. */
     Idempotency idempotency();
+
+    /** Runs a call that has no key, and fails if the database has ended the transaction. */
+    default <T> T runWithoutRecord(Callable<T> call) throws Exception {
+      return call.call();
+    }
 
     /** Sends the pending changes of an ORM to the database, unless the attempt has failed. */
     default void flushChanges() {}

@@ -1,5 +1,6 @@
 package dev.synod.spring.job;
 
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.proxy.SelfInvocations;
 import java.lang.reflect.Method;
@@ -105,7 +106,7 @@ final class JobBeans {
     }
   }
 
-  /** A scheduled job may also be called directly on purpose, for example at startup. */
+  /** Outside strict mode, a scheduled job may also be called directly, for example at startup. */
   private static void checkSelfInvocations(Class<?> type, Method method, Job job) {
     List<String> callers = SelfInvocations.of(type, method, OnOneInstance.class);
     if (callers.isEmpty()) {
@@ -115,7 +116,7 @@ final class JobBeans {
         ("%s.%s calls %s by self-invocation, which bypasses @OnOneInstance, so that call would run"
                 + " on every instance.")
             .formatted(type.getName(), callers.getFirst(), method.getName());
-    if (job.schedules().isEmpty()) {
+    if (job.schedules().isEmpty() || StrictMode.isEnabled()) {
       throw new StartRefusedException(
           problem,
           "Put @OnOneInstance on the calling method, or move the job to another bean.",

@@ -3,6 +3,7 @@ package dev.synod.spring.property;
 import dev.synod.spring.PropertyCheck;
 import dev.synod.spring.call.CallAutoConfiguration;
 import dev.synod.spring.call.CallProperties;
+import dev.synod.spring.call.KeySettings;
 import dev.synod.spring.election.ElectionProperties;
 import dev.synod.spring.idempotency.IdempotencyProperties;
 import dev.synod.spring.kafka.OutboxProperties;
@@ -57,6 +58,7 @@ record KnownProperty(List<String> elements, Type type) {
           RequestProperties.class,
           SagaProperties.class,
           StoreProperties.class,
+          StrictProperties.class,
           TaskProperties.class);
 
   static List<KnownProperty> all() {
@@ -68,8 +70,10 @@ record KnownProperty(List<String> elements, Type type) {
           type);
     }
     add(all, "synod.calls." + ANY, CallAutoConfiguration.Further.class);
+    add(all, "synod.calls." + ANY, KeySettings.class);
     add(all, "synod.tasks.queues." + ANY + ".rate-limit", String.class);
     add(all, "synod.tasks.max-transactional-handlers", Integer.class);
+    add(all, "synod.tasks.allow-other-tables", Boolean.class);
     return all;
   }
 

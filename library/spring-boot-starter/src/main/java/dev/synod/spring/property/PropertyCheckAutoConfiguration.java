@@ -33,6 +33,11 @@ public final class PropertyCheckAutoConfiguration {
     };
   }
 
+  @Bean
+  static StrictModeActivation synodStrictMode() {
+    return new StrictModeActivation();
+  }
+
   /** Spring finds a value of the wrong type only when it creates the bean that binds the value. */
   @Bean
   static LazyInitializationExcludeFilter synodEagerProperties() {

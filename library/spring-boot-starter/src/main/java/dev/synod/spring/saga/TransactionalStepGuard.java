@@ -4,18 +4,15 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.saga.Compensation;
 import dev.synod.patterns.saga.StepAction;
 import dev.synod.patterns.saga.StepGuard;
+import dev.synod.patterns.saga.StepGuard.Precondition;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
-import dev.synod.spring.transaction.RequiredIsolation;
+import dev.synod.spring.transaction.RepeatableTransaction;
 import dev.synod.spring.transaction.SpringTransactions;
-import java.sql.Connection;
 import javax.sql.DataSource;
-import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -30,8 +27,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *
  * <p>The guard record and the step's effect are written in one transaction: the caller's, or a new
  * one if there is none. Any exception, including a checked exception, rolls the transaction back.
- * If the effect calls a {@code @Transactional} method that requires a higher isolation level, a
- * transaction that the guard began is rolled back and retried at that level.
+ * So does a database error that ends the transaction, even if the effect catches it. If the effect
+ * calls a {@code @Transactional} method that requires a higher isolation level, a transaction that
+ * the guard began is rolled back and retried at that level.
  *
  * <p>The starter defines a bean for the primary data source. Create another instance for each
  * additional database.
@@ -59,10 +57,6 @@ public final class TransactionalStepGuard {
 
     /** Applies the change, using any Spring API that participates in the current transaction. */
     void run(T data) throws Exception;
-  }
-
-  private interface Precondition {
-    boolean holds(Connection connection, String key) throws Exception;
   }
 
   /**
@@ -137,61 +131,25 @@ public final class TransactionalStepGuard {
   private boolean within(String key, Precondition precondition, Effect effect) throws Exception {
     Scope outside = SpringTransactions.leaveIfEnded("TransactionalStepGuard");
     try (outside) {
-      return atRequiredLevel(key, precondition, effect);
-    }
-  }
-
-  private boolean atRequiredLevel(String key, Precondition precondition, Effect effect)
-      throws Exception {
-    DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
-    definition.setName("saga step " + key);
-    while (true) {
-      TransactionStatus status = transactions.getTransaction(definition);
-      RequiredIsolation isolation = null;
-      boolean wanted;
-      try {
-        isolation = status.isNewTransaction() ? RequiredIsolation.watch(database) : null;
-        Connection connection = connection();
-        if (isolation != null) {
-          RequiredIsolation.applyInside(connection, definition.getIsolationLevel());
-        }
-        wanted = precondition.holds(connection, key);
-        if (wanted) {
-          effect.run();
-        }
-        if (isolation != null) {
-          isolation.check();
-        }
-      } catch (Exception | Error failure) {
-        rollBack(status, failure);
-        if (isolation == null || isolation.missing().isEmpty()) {
-          throw failure;
-        }
-        definition.setIsolationLevel(isolation.missing().getAsInt());
-        continue;
-      }
-      transactions.commit(status);
-      if (status.isNewTransaction()) {
+      boolean applied =
+          RepeatableTransaction.run(
+              transactions,
+              "saga step " + key,
+              this::managedDatabase,
+              connection -> StepGuard.apply(connection, key, precondition, same -> effect.run()));
+      if (!TransactionSynchronizationManager.hasResource(database)) { // The transaction has ended.
         StepGuard.cleanUp(database::getConnection, key);
       }
-      return wanted;
+      return applied;
     }
   }
 
-  private Connection connection() {
+  private DataSource managedDatabase() {
     if (!TransactionSynchronizationManager.hasResource(database)) {
       throw new IllegalTransactionStateException(
           "The transaction manager does not manage the guard's data source. Create the"
               + " TransactionalStepGuard with the data source of that manager.");
     }
-    return DataSourceUtils.getConnection(database);
-  }
-
-  private void rollBack(TransactionStatus status, Throwable failure) {
-    try {
-      transactions.rollback(status);
-    } catch (RuntimeException broken) {
-      failure.addSuppressed(broken);
-    }
+    return database;
   }
 }

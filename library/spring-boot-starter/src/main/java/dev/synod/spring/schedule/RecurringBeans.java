@@ -2,6 +2,7 @@ package dev.synod.spring.schedule;
 
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.Schedule;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.StartRefusedException;
 import java.lang.reflect.Method;
 import java.time.DateTimeException;
@@ -71,12 +72,14 @@ final class RecurringBeans implements SmartInitializingSingleton, BeanPostProces
     if (examined != null
         && examined != actual
         && methodsOf(actual).size() > methodsOf(examined).size()) {
-      LOG.error(
-          "@Recurring in {} has no effect, because bean '{}' was not created at startup, and is"
-              + " declared as {}. Declare it with its class, or as a singleton with @Lazy(false)",
-          actual.getName(),
-          name,
-          examined.getName());
+      String loss =
+          "@Recurring in %s has no effect, because bean '%s' was not created at startup, and is declared as %s."
+              .formatted(actual.getName(), name, examined.getName());
+      String remedy = "Declare it with its class, or as a singleton with @Lazy(false)";
+      if (StrictMode.isEnabled()) {
+        throw new StartRefusedException(loss, remedy, null);
+      }
+      LOG.error("{} {}", loss, remedy);
     }
     return bean;
   }

@@ -1,11 +1,13 @@
 package dev.synod.spring.schedule;
 
+import dev.synod.patterns.schedule.Missed;
 import dev.synod.patterns.schedule.Occurrence;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.RunPeriod;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.job.OnOneInstance;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -62,6 +64,12 @@ record RecurringMethod(
     }
     String end = resolver.apply(how.endingAt()).strip();
     if (!end.isEmpty()) {
+      require(
+          !StrictMode.isEnabled()
+              || how.missed() != Missed.SKIP
+              || !List.of(method.getParameterTypes()).contains(RunPeriod.class),
+          "if the last occurrence before endingAt is missed, no run covers its period; use missed ="
+              + " LATEST");
       schedule = schedule.endingAt(Instant.parse(end));
     }
     return Optional.of(schedule.withMissed(how.missed()).withOverlap(how.overlap()));

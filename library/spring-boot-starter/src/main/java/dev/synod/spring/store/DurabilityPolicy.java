@@ -6,6 +6,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.DataLoss;
 import dev.synod.patterns.store.UnsafeSetting;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.StartRefusedException;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +88,8 @@ public final class DurabilityPolicy implements BeanPostProcessor, DisposableBean
       report(
           risk(store)
               + " An idempotent request or a job may then run twice, leaders and lock holders may"
-              + " overlap, and sagas may be lost.");
+              + " overlap, and sagas may be lost.",
+          new StoreDescription(store).endsWithProcess());
     }
   }
 
@@ -96,13 +98,18 @@ public final class DurabilityPolicy implements BeanPostProcessor, DisposableBean
     if (!settings.isEmpty()) {
       report(
           risk("The database of the tasks", "crash", settings)
-              + " Tasks and outbox records may then be lost, or run again.");
+              + " Tasks and outbox records may then be lost, or run again.",
+          settings.contains(StoreDescription.IN_MEMORY));
     }
   }
 
-  private void report(String risk) {
+  /** Strict mode accepts a store in memory, whose loss surprises nobody. */
+  private void report(String risk, boolean isInMemory) {
     if (Boolean.FALSE.equals(override()) && acceptance().isEmpty()) {
       throw refusal(risk + " " + PROPERTY + "=false forbids this.");
+    }
+    if (StrictMode.isEnabled() && !isInMemory && acceptance().isEmpty()) {
+      throw refusal(risk + " " + StrictMode.PROPERTY + "=true forbids this.");
     }
     if (warnings.add(risk)) {
       String advice = "In production, correct the settings, or set " + PROPERTY + "=true.";

@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  *
  * @param acceptDataLoss Whether to run on a store that can lose acknowledged writes in a crash or
  *     failover. If true, all features run with a warning. If false, the startup fails. If not set,
- *     locks, sagas and two-phase commits refuse such a store outside tests.
+ *     locks, sagas and two-phase commits refuse such a store outside tests, and with {@code
+ *     synod.strict}, so do all features.
  */
 @ConfigurationProperties(prefix = DurabilityProperties.PREFIX)
 @Internal

@@ -6,6 +6,7 @@ import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.store.UnsafeSetting;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
@@ -42,6 +43,12 @@ public final class TaskDatabase {
       "select coalesce(max(relnamespace::regnamespace::text) filter (where"
           + " pg_table_is_visible(oid)), quote_ident(current_schema()), ''), count(*)"
           + " from pg_class where relname = 'synod_task'";
+
+  private static final String OTHER_TABLE =
+      "on a connection whose URL or schema is not that of the workers. If it leads to another"
+          + " table, no worker polls that task. Set synod.store.schema, use tasks outside the"
+          + " tenant's context, or create TaskQueues for each tenant. If another process polls that"
+          + " table, set synod.tasks.allow-other-tables=true.";
 
   private final DataSource application;
   private final DataSource pool;
@@ -225,38 +232,42 @@ public final class TaskDatabase {
   }
 
   /**
-   * Warns once of a data source that may route by thread, whatever its class. Another URL is no
-   * error, because it can lead to the same database, and a simulation changes it for each clone.
+   * Reports a data source that may route by thread, whatever its class. Outside strict mode, that
+   * is only a warning, because another URL can lead to the same database. A simulation changes the
+   * URL for each clone, and is not checked.
+   *
+   * @throws StoreException in strict mode, if the connection may lead to another table
    */
   public void warnOfOtherTable(Connection connection) {
+    boolean strict = StrictMode.isEnabled();
     try {
-      if (!routed
-          && !warned.get()
-          && !application.isWrapperFor(SimulationHook.class)
-          && usesOtherTable(connection)
-          && warned.compareAndSet(false, true)) {
-        LoggerFactory.getLogger(TaskDatabase.class)
-            .warn(
-                "A task was written on a connection whose URL or schema is not that of the workers."
-                    + " If it leads to another table, no worker polls that task. Set"
-                    + " synod.store.schema, use tasks outside the tenant's context, or create"
-                    + " TaskQueues for each tenant.");
+      if (routed
+          || (warned.get() && !strict)
+          || application.isWrapperFor(SimulationHook.class)
+          || !usesOtherTable(connection, strict)) {
+        return;
       }
     } catch (SQLException | UnsupportedOperationException unknown) {
-      // The statement that follows reports a broken connection.
+      return; // The statement that follows reports a broken connection.
+    }
+    if (strict) {
+      throw new StoreException("Cannot use tasks " + OTHER_TABLE, false, null);
+    }
+    if (warned.compareAndSet(false, true)) {
+      LoggerFactory.getLogger(TaskDatabase.class).warn("A task was written " + OTHER_TABLE);
     }
   }
 
   /**
-   * Only PostgreSQL's driver needs a round trip for the schema. Every task pays for one only if the
-   * database has a second task table.
+   * Only PostgreSQL's driver needs a round trip for the schema. Every task pays for one only in
+   * strict mode, or if the database has a second task table.
    */
-  private boolean usesOtherTable(Connection connection) throws SQLException {
+  private boolean usesOtherTable(Connection connection, boolean strict) throws SQLException {
     if (schemaOnPath == null) {
       return !locate(connection).equals(location);
     }
     boolean otherUrl = !location.url().equals(connection.getMetaData().getURL());
-    if (otherUrl || System.nanoTime() - nextQueryNanos < 0) {
+    if (otherUrl || (!strict && System.nanoTime() - nextQueryNanos < 0)) {
       return otherUrl;
     }
     Map.Entry<String, Integer> found = searchPath(connection);

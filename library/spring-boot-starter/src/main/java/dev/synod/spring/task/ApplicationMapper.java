@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the application's Jackson mapper. All of its settings apply, except that a date keeps its
- * offset and time zone, as it does in the record format.
+ * offset and time zone, and that a missing property gets its default, as in the record format.
  */
 final class ApplicationMapper {
 
@@ -72,7 +72,15 @@ final class ApplicationMapper {
           .map(mapper -> {
             ObjectWriter writer = mapper.writer().with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
             ObjectReader reader =
-                mapper.reader().without(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+                mapper
+                    .reader()
+                    .without(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                    .without(
+                        tools.jackson.databind.DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                        tools.jackson.databind.DeserializationFeature
+                            .FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                        tools.jackson.databind.DeserializationFeature
+                            .FAIL_ON_NULL_CREATOR_PROPERTIES);
             return new JsonMapping(
                 writer.without(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
                     ::writeValueAsString,
@@ -89,7 +97,13 @@ final class ApplicationMapper {
           .map(mapper -> {
             var writer = mapper.writer().with(SerializationFeature.WRITE_DATES_WITH_ZONE_ID);
             var reader =
-                mapper.reader().without(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+                mapper
+                    .reader()
+                    .without(
+                        DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
             return new JsonMapping(
                 writer.without(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
                     ::writeValueAsString,

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * The {@link TaskStore} bean. It opens the table at the first call, and rejects the connections
  * that a routing data source has sent to another database.
  */
-record DeferredStore(TaskTable table, SagaQueues sagas, TaskTransactions transactions)
+record DeferredStore(
+    TaskTable table, SagaQueues sagas, TaskTransactions transactions, boolean allowsOtherTables)
     implements TaskStore {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeferredStore.class);
@@ -41,7 +42,9 @@ record DeferredStore(TaskTable table, SagaQueues sagas, TaskTransactions transac
               + " outside the tenant's transaction, or create TaskQueues for each tenant and pass"
               + " the connection with in(connection).");
     }
-    table.database().warnOfOtherTable(connection);
+    if (!allowsOtherTables) {
+      table.database().warnOfOtherTable(connection);
+    }
     return table.store();
   }
 

@@ -2,9 +2,8 @@ package dev.synod.spring.task;
 
 import dev.synod.patterns.queue.TaskStore.TransactionWork;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.spring.transaction.RequiredIsolation;
+import dev.synod.spring.transaction.RepeatableTransaction;
 import dev.synod.spring.transaction.ThreadTransaction;
-import java.sql.Connection;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -12,7 +11,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ClassUtils;
@@ -86,50 +84,16 @@ final class HandlerTransactions {
         || Stream.of(type.getInterfaces()).anyMatch(HandlerTransactions::isPersistenceUnit);
   }
 
-  /**
-   * Runs work in a new transaction. If it calls a {@code @Transactional} method that requires a
-   * higher isolation level, the transaction is rolled back and runs again at that level.
-   */
+  /** Runs a handler and the completion of its task in a new transaction. */
   <R> R run(TransactionWork<R> work) throws Exception {
-    PlatformTransactionManager transactions = manager.obtain();
-    DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
-    definition.setName("task handler");
-    while (true) {
-      TransactionStatus status = transactions.getTransaction(definition);
-      RequiredIsolation isolation = null;
-      R result;
-      try {
-        if (!(ThreadTransaction.current() instanceof ThreadTransaction.Jdbc open)) {
-          throw new IllegalStateException("the handler's transaction has no JDBC connection");
-        }
-        isolation = RequiredIsolation.watch(open.source());
-        Connection connection = open.holder().getConnection();
-        RequiredIsolation.applyInside(connection, definition.getIsolationLevel());
-        result = work.run(connection);
-        isolation.check();
-        if (status.isRollbackOnly()) {
-          throw new UnexpectedRollbackException(
-              "the handler returned normally, but its transaction was marked as rollback-only");
-        }
-      } catch (Throwable failure) {
-        rollBack(transactions, status, failure);
-        if (isolation == null || isolation.missing().isEmpty()) {
-          throw failure;
-        }
-        definition.setIsolationLevel(isolation.missing().getAsInt());
-        continue;
-      }
-      transactions.commit(status);
-      return result;
-    }
+    return RepeatableTransaction.run(
+        manager.obtain(), "task handler", HandlerTransactions::currentSource, work);
   }
 
-  private static void rollBack(
-      PlatformTransactionManager transactions, TransactionStatus status, Throwable failure) {
-    try {
-      transactions.rollback(status);
-    } catch (RuntimeException broken) {
-      failure.addSuppressed(broken);
+  private static DataSource currentSource() {
+    if (ThreadTransaction.current() instanceof ThreadTransaction.Jdbc open) {
+      return open.source();
     }
+    throw new IllegalStateException("the handler's transaction has no JDBC connection");
   }
 }

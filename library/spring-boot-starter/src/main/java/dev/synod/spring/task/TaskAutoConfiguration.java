@@ -51,8 +51,19 @@ public final class TaskAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   TaskStore synodTaskStore(
-      TaskTable table, SagaQueues sagas, ConfigurableListableBeanFactory beans) {
-    return new DeferredStore(table, sagas, transactions(table, table::store, beans));
+      TaskTable table,
+      SagaQueues sagas,
+      ConfigurableListableBeanFactory beans,
+      Environment environment) {
+    return new DeferredStore(
+        table,
+        sagas,
+        transactions(table, table::store, beans),
+        allowsOtherTables(Binder.get(environment)));
+  }
+
+  private static boolean allowsOtherTables(Binder binder) {
+    return binder.bind("synod.tasks.allow-other-tables", Boolean.class).orElse(false);
   }
 
   @Bean
@@ -72,6 +83,7 @@ public final class TaskAutoConfiguration {
     return (binder, leases) -> {
       TaskProperties properties = PropertyCheck.bind(binder, TaskProperties.class);
       new QueueSettings(properties, binder, OptionalInt::empty).checkQueues();
+      boolean unused = allowsOtherTables(binder);
       String name = properties.dataSource();
       // A slice has only some of the application's beans.
       if (name != null

@@ -14,6 +14,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * <p>These properties are bound separately:
  *
  * <ul>
+ *   <li>{@code synod.tasks.allow-other-tables}: Whether a task may be added on a connection to a
+ *       table that only other processes poll. By default, that is an error with synod.strict, and a
+ *       warning without it.
  *   <li>{@code synod.tasks.max-transactional-handlers}: Maximum number of transactional handlers of
  *       all queues that run at once in this instance. Defaults to half of the connection pool, or
  *       to no limit if its size is unknown.

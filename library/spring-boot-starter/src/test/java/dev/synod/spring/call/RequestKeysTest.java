@@ -27,7 +27,7 @@ class RequestKeysTest {
   private RequestKeys.Key key(String url, String type, String body) {
     var request = new MockClientHttpRequest(HttpMethod.POST, URI.create(url));
     request.getHeaders().setContentType(MediaType.parseMediaType(type));
-    return keys.of(request, body.getBytes(StandardCharsets.UTF_8));
+    return keys.of(request, null, body.getBytes(StandardCharsets.UTF_8));
   }
 
   private RequestKeys.Key key(String body) {

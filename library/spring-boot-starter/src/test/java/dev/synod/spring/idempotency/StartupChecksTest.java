@@ -353,7 +353,9 @@ class StartupChecksTest {
         .run(application -> assertThat(application).hasNotFailed());
     invoices
         .withBean("springSecurityFilterChain", Object.class)
-        .run(application -> assertThat(application).hasNotFailed());
+        .run(application -> assertThat(application).hasNotFailed())
+        .withPropertyValues("synod.strict=true")
+        .run(application -> assertRefused(application.getStartupFailure(), "from a header"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.synod.spring.property;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.call.CallAutoConfiguration;
+import dev.synod.spring.call.KeySettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
@@ -57,6 +58,7 @@ class ReferencePageTest {
       addJavadocRows(rows, annotation.getString("prefix"), type);
     }
     addJavadocRows(rows, "synod.calls.NAME", CallAutoConfiguration.Further.class);
+    addJavadocRows(rows, "synod.calls.NAME", KeySettings.class);
     for (KnownProperty property : KnownProperty.all()) {
       String name = String.join(".", property.elements()).replaceFirst("\\.\\*$", "");
       rows.computeIfAbsent(name.replace("*", "NAME"), key -> describeOverride(key, rows));

@@ -1,7 +1,9 @@
 package dev.synod.spring.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.schedule.Missed;
 import dev.synod.patterns.schedule.Occurrence;
@@ -9,6 +11,7 @@ import dev.synod.patterns.schedule.ScheduleOperator;
 import dev.synod.patterns.schedule.ScheduleStatus;
 import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.StartRefusedException;
@@ -217,6 +220,13 @@ class RecurringTest {
     beans.getBean("job");
 
     assertThat(output).contains("RecurringTest$Hidden has no effect", "java.lang.Runnable");
+
+    beans.destroySingletons();
+    recurring.afterSingletonsInstantiated();
+    Scope strict = StrictMode.enable();
+    try (strict) {
+      assertThatThrownBy(() -> beans.getBean("job")).hasMessageContaining("has no effect");
+    }
   }
 
   /** Many applications begin as a copy of Spring's PetClinic, and keep its package. */

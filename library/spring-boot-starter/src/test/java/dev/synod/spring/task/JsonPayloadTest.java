@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.idempotency.JsonMapping;
 import dev.synod.patterns.idempotency.RemovedComponents;
@@ -30,6 +31,7 @@ import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.patterns.task.TaskTransactions;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.task.TestTasks;
+import dev.synod.patterns.work.StrictMode;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -332,5 +334,49 @@ class JsonPayloadTest {
 
     assertThat(orders.run("17", new Noted("ann", Map.of(), Optional.empty())))
         .isEqualTo(new SagaOutcome.Completed<>(done));
+  }
+
+  record Line(BigDecimal price) {}
+
+  record Basket(Map<String, Object> notes, List<Line> lines) {}
+
+  record GiftLine(BigDecimal price, int wrapping) {}
+
+  record ExpressBasket(Map<String, Object> notes, List<GiftLine> lines, boolean sameDay) {}
+
+  @Test
+  void storedJsonStaysReadableWhenItsRecordsGainPrimitives() {
+    JsonMapper third = new JsonMapper();
+    var second =
+        new com.fasterxml.jackson.databind.ObjectMapper()
+            .enable(
+                com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+    Map<String, Object> notes = Map.of("text", "{\"$1\"}");
+    BigDecimal price = new BigDecimal("19.90");
+    for (JsonMapping mapping :
+        List.of(
+            mapping(third),
+            mapping(SNAKE_CASE),
+            mapping(second),
+            new JsonMapping(third::writeValueAsString, third::readValue),
+            new JsonMapping(second::writeValueAsString, second::readValue))) {
+      var before = ResultCodec.ofJson(Basket.class, mapping);
+      var stored = before.encode(new Basket(notes, List.of(new Line(price))));
+
+      assertThat(ResultCodec.ofJson(ExpressBasket.class, mapping).decode(stored, before.version()))
+          .isEqualTo(new ExpressBasket(notes, List.of(new GiftLine(price, 0)), false));
+    }
+  }
+
+  @Test
+  void strictModeRejectsAValueThatTheMapperDropsOrRetypes() {
+    Scope strict = StrictMode.enable();
+    try (strict) {
+      assertThatThrownBy(() -> add(Hidden.class, new Hidden().costing(4711)))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("Hidden.cents is read back with another value");
+      assertThatThrownBy(() -> add(Untyped.class, new Untyped(Map.of("n", BigDecimal.TEN))))
+          .hasMessageContaining("is written as BigDecimal");
+    }
   }
 }

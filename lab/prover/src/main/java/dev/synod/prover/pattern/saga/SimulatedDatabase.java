@@ -165,6 +165,9 @@ final class SimulatedDatabase {
         Integer undone = lockedRow(hash);
         return undone == null || (undone != 0 && sql.endsWith("undone = 0")) ? 0 : write(hash, 1);
       }
+      if (sql.startsWith("update synod_step set step = ? where step_hash = ?")) {
+        return row((String) parameters[2]) == null ? 0 : 1; // The transaction has locked the row.
+      }
       if (sql.equals("delete from synod_step where step_hash = ?")) {
         int age = ages.getOrDefault(hash, 0);
         if (age <= KEPT_DAYS) {

@@ -95,7 +95,7 @@ final class OutboxHandlers {
 
   /** The retention is so short that IDs are reused, which the consumer is told by a generation. */
   private boolean consume(TrackedTask task, Task attempt) {
-    if (consumed.add(attempt.idempotencyKey() + "/" + task.generation)) {
+    if (consumed.add(attempt.uniqueKey() + "/" + task.generation)) {
       checker.tookEffect(task);
     } else {
       member.world().trace().counted("duplicates-at-the-consumer");

@@ -1,5 +1,6 @@
 package dev.synod.patterns.idempotency.http;
 
+import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.idempotency.ActionFailedException;
 import dev.synod.patterns.idempotency.Fingerprint;
 import dev.synod.patterns.idempotency.Idempotency;
@@ -8,11 +9,14 @@ import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.Outcome;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Implements the {@code Idempotency-Key} header for HTTP requests. The first request with a key
@@ -29,6 +33,11 @@ public final class IdempotentHttp {
 
   private static final String RETRY_AFTER = "Retry-After";
   private static final long MOST_RETRY_SECONDS = 5;
+
+  private static final Pattern JSON = Pattern.compile("(?i)[^;]*[/+]json\\s*(;.*)?");
+
+  /** A deeper body is compared only byte for byte, so that it cannot exhaust the stack. */
+  private static final int MAX_JSON_DEPTH = 64;
 
   private static final int ACCEPTED = 202;
   private static final int BAD_REQUEST = 400;
@@ -117,9 +126,11 @@ public final class IdempotentHttp {
               .formatted(request.body().size(), options.bodyBytes(), KEY));
     }
     EndpointCall<X> handling = new EndpointCall<>(request, endpoint, options.policy());
+    Fingerprint fingerprint = fingerprint(request);
+    ResponseCodec responses = new ResponseCodec(options, Optional.of(fingerprint));
     Outcome<HttpResponse> outcome;
     try {
-      outcome = idempotency.execute(scope, key, fingerprint(request), codec, handling);
+      outcome = idempotency.execute(scope, key, fingerprint, responses, handling);
     } catch (ActionFailedException failed) {
       handling.rethrow();
       throw failed;
@@ -178,7 +189,20 @@ public final class IdempotentHttp {
     for (String name : options.comparedHeaders()) {
       request.headers().combined(name).ifPresent(value -> compared.put(name, value));
     }
-    return Fingerprint.ofHttp(request.method(), request.target(), compared, request.body());
+    Function<Bytes, Fingerprint> withBody =
+        body -> Fingerprint.ofHttp(request.method(), request.target(), compared, body);
+    Fingerprint exact = withBody.apply(request.body());
+    return sortedJson(request).map(withBody).map(exact::or).orElse(exact);
+  }
+
+  private static Optional<Bytes> sortedJson(HttpRequest request) {
+    return request
+        .headers()
+        .combined("Content-Type")
+        .filter(type -> JSON.matcher(type).matches())
+        .map(type -> new String(request.body().toArray(), StandardCharsets.ISO_8859_1))
+        .flatMap(json -> SortedJson.of(json, MAX_JSON_DEPTH))
+        .map(json -> Bytes.of(json.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   /**
@@ -223,13 +247,14 @@ public final class IdempotentHttp {
                   "The failure is permanent for this key. Use a new key to try again."));
       case Outcome.ResultNotKept<HttpResponse> notKept ->
           replayed(
-              problem(
-                  CONFLICT,
-                  "The response was not kept",
-                  notKept.isMarkedDone()
-                      ? "An operator confirmed that the request was processed. Do not send it"
-                          + " again."
-                      : "The request was processed, but its response was too large to store."));
+                  problem(
+                      CONFLICT,
+                      "The response was not kept",
+                      notKept.isMarkedDone()
+                          ? "An operator confirmed that the request was processed. Do not send it"
+                              + " again."
+                          : "The request was processed, but its response was too large to store."))
+              .with(HttpCalls.RESULT_NOT_KEPT_HEADER, "true");
       case Outcome.InProgress<HttpResponse>(Duration left) ->
           problem(
                   CONFLICT,

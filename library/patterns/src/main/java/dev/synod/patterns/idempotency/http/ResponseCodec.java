@@ -1,27 +1,49 @@
 package dev.synod.patterns.idempotency.http;
 
+import dev.synod.patterns.idempotency.Fingerprint;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.store.Bytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encodes a response for storage: status, storable headers and body. Version 1 has the status in 2
  * bytes, the number of fields in 2, each name and value in UTF-8 after its length in 4 bytes, and
  * then the body.
  */
-final class ResponseCodec implements ResultCodec<HttpResponse> {
+final class ResponseCodec implements ResultCodec<HttpResponse>, Fingerprint.InResults {
+
+  /** The stored field with the canonical fingerprint. Only earlier releases replay it. */
+  private static final String FINGERPRINT = "Synod-Fingerprint";
 
   private static final int VERSION = 1;
   private static final int MOST_FIELDS = 0xFFFF;
 
   private final IdempotentHttpOptions options;
+  private final Optional<Fingerprint> request;
 
   ResponseCodec(IdempotentHttpOptions options) {
+    this(options, Optional.empty());
+  }
+
+  ResponseCodec(IdempotentHttpOptions options, Optional<Fingerprint> request) {
     this.options = options;
+    this.request = request;
+  }
+
+  @Override
+  public boolean isForEquivalentRequest(Bytes result) {
+    List<String> stored = read(result).headers().values(FINGERPRINT);
+    return request.map(it -> encoded(it.canonical())).filter(stored::contains).isPresent();
+  }
+
+  private static String encoded(Bytes digest) {
+    return Base64.getEncoder().encodeToString(digest.toArray());
   }
 
   @Override
@@ -39,7 +61,12 @@ final class ResponseCodec implements ResultCodec<HttpResponse> {
     HttpResponse allowed =
         new HttpResponse(
             response.status(), response.headers().only(options.storedHeaders()), response.body());
-    HttpResponse stored = options.sanitiser().apply(allowed);
+    HttpResponse sanitised = options.sanitiser().apply(allowed);
+    HttpResponse stored =
+        request
+            .flatMap(Fingerprint::equivalent)
+            .map(digest -> sanitised.with(FINGERPRINT, encoded(digest)))
+            .orElse(sanitised);
     List<byte[]> texts = new ArrayList<>();
     for (HttpHeaders.Field field : stored.headers().fields()) {
       texts.add(field.name().getBytes(StandardCharsets.UTF_8));
@@ -63,6 +90,15 @@ final class ResponseCodec implements ResultCodec<HttpResponse> {
       throw new IllegalArgumentException(
           "the stored response has version %d, expected %d".formatted(version, VERSION));
     }
+    HttpResponse stored = read(result);
+    List<HttpHeaders.Field> fields =
+        stored.headers().fields().stream()
+            .filter(field -> !field.name().equals(FINGERPRINT))
+            .toList();
+    return new HttpResponse(stored.status(), new HttpHeaders(fields), stored.body());
+  }
+
+  private static HttpResponse read(Bytes result) {
     ByteBuffer in = ByteBuffer.wrap(result.toArray());
     try {
       int status = Short.toUnsignedInt(in.getShort());

@@ -3,6 +3,7 @@ package dev.synod.stores.jdbc;
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.queue.Lane;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.stores.jdbc.Dialect.Action;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -83,15 +84,14 @@ public final class TaskUpgrade {
   public boolean isPresentNow(Connection connection) throws SQLException {
     if (!present) {
       State state = probe.run(connection);
+      if (state == State.HIDDEN && StrictMode.isEnabled()) {
+        throw new StoreException(missingPrivileges(), false, null);
+      }
       nextCheck = System.nanoTime() + RECHECK.toNanos();
       if (state == State.PRESENT) {
         present = true;
       } else if (state == State.HIDDEN && !warned.getAndSet(true)) {
-        LOG.log(
-            Level.WARNING,
-            "The task tables have been upgraded, but this user lacks privileges on the new objects,"
-                + " so it ignores pauses and priorities. Run "
-                + grants());
+        LOG.log(Level.WARNING, missingPrivileges());
       }
     }
     return present;
@@ -118,6 +118,12 @@ public final class TaskUpgrade {
     if (!lane.equals(Lane.DEFAULT)) {
       require(connection, "Priorities and tenants");
     }
+  }
+
+  private String missingPrivileges() {
+    return "The task tables have been upgraded, but this user lacks privileges on the new objects,"
+        + " so it ignores pauses and priorities. Run "
+        + grants();
   }
 
   private String grants() {

@@ -70,8 +70,9 @@ record Overwrite(Operation operation, String sql, List<Object> arguments) {
       case Guard.AbsentOrExpired() -> " and (e.released or e.lease_end <= synod_now())";
       case Guard.Owner(Nonce owner, long revision) -> {
         arguments.addAll(List.of(revision, owner.high(), owner.low()));
+        // "not e.released" would let the planner scan the partial index synod_entry_due.
         yield " and e.revision = ? and e.nonce_high = ? and e.nonce_low = ?"
-            + " and not e.released and e.lease_end > synod_now()";
+            + " and e.released is not true and e.lease_end > synod_now()";
       }
       case Guard.Revision(long revision) -> {
         arguments.add(revision);

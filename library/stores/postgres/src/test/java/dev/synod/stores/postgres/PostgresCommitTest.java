@@ -154,6 +154,25 @@ class PostgresCommitTest implements TransferContract<Connection> {
             "the decision was COMMITTED, but the opposite was applied manually in [stock]");
   }
 
+  @Test
+  void aSingleParticipantThatHasCaughtAnErrorIsReportedAsRolledBack() throws SQLException {
+    List<Integer> before = balances();
+
+    assertThatExceptionOfType(CommitException.class)
+        .isThrownBy(() ->
+            undisturbed()
+                .run(transaction -> {
+                  Connection orders = transaction.join(participant("orders"));
+                  add(orders, -1);
+                  try (Statement statement = orders.createStatement()) {
+                    assertThatExceptionOfType(SQLException.class)
+                        .isThrownBy(() -> statement.execute("select 1 / 0"));
+                  }
+                }))
+        .matches(failure -> failure.outcome() == CommitException.Outcome.ROLLED_BACK);
+    assertThat(balances()).isEqualTo(before);
+  }
+
   /** Somebody is at work there between its vote and the decision. */
   private record RolledBackByHand(Participant<Connection> database)
       implements Participant<Connection> {

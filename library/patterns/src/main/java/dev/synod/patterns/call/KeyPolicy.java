@@ -1,0 +1,84 @@
+package dev.synod.patterns.call;
+
+import dev.synod.patterns.work.Run;
+import dev.synod.patterns.work.StrictMode;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What is known about the idempotency keys of one service. This class is thread-safe. */
+final class KeyPolicy {
+
+  /** Stripe keeps a key for at least a day, and so does Synod's own server by default. */
+  private static final Duration USUAL_LIFETIME = Duration.ofDays(1);
+
+  private static final int MAX_UNANSWERED = 1_000;
+
+  private final @Nullable Duration lifetime;
+  private final List<Integer> resultStatuses;
+  private final Consumer<Exception> responseCheck;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /** The latest keys whose calls have had no result, for retries that Synod does not make. */
+  private final SequencedSet<String> unanswered = new LinkedHashSet<>();
+
+  /**
+   * Creates a policy.
+   *
+   * @param lifetime null for the default
+   * @param responseCheck passes the response in a client's exception to {@link
+   *     HttpCalls#requireResult}
+   */
+  KeyPolicy(
+      @Nullable Duration lifetime,
+      List<Integer> resultStatuses,
+      Consumer<Exception> responseCheck) {
+    this.lifetime = lifetime;
+    this.resultStatuses = resultStatuses;
+    this.responseCheck = responseCheck;
+  }
+
+  /** Returns how long the service keeps the keys of a run, or empty if that is not checked. */
+  Optional<Duration> lifetimeFor(Optional<Run> run) {
+    if (lifetime != null) {
+      return Optional.of(lifetime);
+    }
+    return run.isPresent() && (StrictMode.isEnabled() || run.get().id().isPresent())
+        ? Optional.of(USUAL_LIFETIME)
+        : Optional.empty();
+  }
+
+  boolean isResult(int status) {
+    return resultStatuses.contains(status);
+  }
+
+  void checkResponseIn(Exception failure) {
+    responseCheck.accept(failure);
+  }
+
+  boolean isUnanswered(String key) {
+    lock.lock();
+    try {
+      return unanswered.contains(key);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void setUnanswered(String key, boolean isUnanswered) {
+    lock.lock();
+    try {
+      unanswered.remove(key);
+      if (isUnanswered && unanswered.add(key) && unanswered.size() > MAX_UNANSWERED) {
+        unanswered.removeFirst();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

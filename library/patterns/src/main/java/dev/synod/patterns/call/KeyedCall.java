@@ -1,0 +1,208 @@
+package dev.synod.patterns.call;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.Run;
+import dev.synod.patterns.work.Run.EarlierAttempts;
+import dev.synod.patterns.work.StrictMode;
+import dev.synod.patterns.work.UnitOfWork;
+import dev.synod.patterns.work.UnsafeRequestException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call with an idempotency key. Once a request with that key may have arrived, only the
+ * request's own result ends the doubt about its outcome.
+ *
+ * <p>Most client errors are no such result. The IETF draft uses 409 while the first request is
+ * running, and 422 for another body. Stripe uses 409 and 400 for these, and checks credentials and
+ * most parameters before it looks up the key. Adyen uses 409 or 422 for a running request. A
+ * gateway can send 403 or 404 by itself.
+ */
+final class KeyedCall {
+
+  /** Marks a stored response, at Stripe and in {@code IdempotentHttp}. */
+  private static final String REPLAYED = "Idempotent-Replayed";
+
+  private static final int CONFLICT = 409;
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int MAX_CAUSES = 10;
+
+  private static final ThreadLocal<@Nullable Transmission> CURRENT = new ThreadLocal<>();
+
+  private final Policy policy;
+  private final KeyPolicy keys;
+  private final String key;
+  private final Optional<KeyedRequests> requests = UnitOfWork.current().requests();
+  private final Optional<Run> run = requests.map(KeyedRequests::run);
+  private final long beganNanos;
+  private final Optional<Long> earlierCall;
+  private final boolean wasUnanswered;
+
+  /** The attempts of this call that may have taken effect, including the running ones. */
+  private final AtomicInteger arrivals = new AtomicInteger();
+
+  private volatile boolean answered;
+
+  /** One attempt of the call. */
+  private final class Transmission {
+    final boolean followsArrival = arrivals.getAndIncrement() > 0 || followsEarlierCall();
+    final Scope counted = requests.map(KeyedRequests::countAsArrived).orElse(Scope.NONE);
+    boolean hadNoEffect;
+
+    void recordNoEffect() {
+      if (!hadNoEffect) {
+        hadNoEffect = true;
+        arrivals.decrementAndGet();
+        counted.close();
+      }
+    }
+
+    void requireResult(int status, Function<String, Optional<String>> header)
+        throws UnavailableException {
+      if (header.apply(HttpCalls.RESULT_NOT_KEPT_HEADER).isPresent()) {
+        throw new UnavailableException(
+            "status %d: the request with the key %s has taken effect, but its result was not kept"
+                .formatted(status, key));
+      }
+      boolean isResult =
+          keys.isResult(status)
+              || header.apply(REPLAYED).filter("true"::equalsIgnoreCase).isPresent();
+      boolean isBusy = status == CONFLICT && header.apply("Retry-After").isPresent() && !isResult;
+      if (status == TOO_MANY_REQUESTS) {
+        recordNoEffect();
+      }
+      if (isBusy || (!isResult && isInDoubt(followsArrival, status))) {
+        throw new UnavailableException(unknownOutcome(status), HttpCalls.retryAfter(header));
+      }
+      answered = status != TOO_MANY_REQUESTS;
+      recordNoEffect();
+    }
+  }
+
+  KeyedCall(Policy policy, KeyPolicy keys, String key) {
+    this.policy = policy;
+    this.keys = keys;
+    this.key = key;
+    this.beganNanos = policy.deadlines().host().nanoTime();
+    this.earlierCall = requests.flatMap(attempt -> attempt.firstArrival(key));
+    this.wasUnanswered = keys.isUnanswered(key);
+  }
+
+  /** Checks a client error, if the calling thread is in an attempt of a call with a key. */
+  static void requireResult(int status, Function<String, Optional<String>> header)
+      throws UnavailableException {
+    Transmission current = CURRENT.get();
+    if (current != null) {
+      current.requireResult(status, header);
+    }
+  }
+
+  /** Runs the attempts, each of which passes through {@link #transmit}. */
+  <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempts) throws X {
+    requests.ifPresent(KeyedRequests::requireNotStopped);
+    requireUnexpired(false);
+    try {
+      return attempts.run();
+    } catch (CallRefusedException refused) {
+      // A refusal tells the caller that the request has had no effect.
+      if (arrivals.get() > 0 || isInDoubt(followsEarlierCall(), 0)) {
+        UnavailableException unknown =
+            new UnavailableException(
+                "%s, but an earlier request with the key %s may have taken effect"
+                    .formatted(refused.getMessage(), key));
+        unknown.initCause(refused);
+        throw new UncheckedIOException(unknown);
+      }
+      throw refused;
+    } finally {
+      boolean arrived = arrivals.get() > 0;
+      if (arrived) {
+        requests.ifPresent(attempt -> attempt.recordArrival(key, beganNanos));
+      }
+      if (wasUnanswered == answered && (arrived || answered)) {
+        keys.setUnanswered(key, !answered);
+      }
+    }
+  }
+
+  /** Makes one attempt, in the thread that sends the request. */
+  <T extends @Nullable Object, X extends Exception> T transmit(Attempt<T, X> attempt) throws X {
+    if (arrivals.get() > 0) {
+      requireUnexpired(true);
+    }
+    Transmission enclosing = CURRENT.get();
+    Transmission transmission = new Transmission();
+    CURRENT.set(transmission);
+    try {
+      T result = attempt.run();
+      answered = true;
+      return result;
+    } catch (Exception failure) {
+      if (provesNotSent(failure)) {
+        transmission.recordNoEffect();
+      }
+      keys.checkResponseIn(failure);
+      throw failure;
+    } finally {
+      CURRENT.set(enclosing);
+    }
+  }
+
+  private boolean followsEarlierCall() {
+    return earlierCall.isPresent() || wasUnanswered;
+  }
+
+  /**
+   * Returns whether an earlier request with the key may have taken effect. If earlier attempts
+   * leave no record, a program outside strict mode keeps getting its client errors, except for the
+   * status that all providers use for a running request.
+   */
+  private boolean isInDoubt(boolean followsArrival, int status) {
+    return followsArrival
+        || switch (run.map(Run::earlierAttempts).orElse(EarlierAttempts.NONE)) {
+          case NONE -> false;
+          case POSSIBLE -> true;
+          case UNRECORDED -> status == CONFLICT || StrictMode.isEnabled();
+        };
+  }
+
+  private String unknownOutcome(int status) {
+    return ("status %d does not show whether an earlier request with the key %s has taken effect."
+            + " If '%s' sends this status only as the result of a request, add it to the"
+            + " service's result statuses")
+        .formatted(status, key, policy.service());
+  }
+
+  /** Stops the run if the request could arrive after the service has forgotten its key. */
+  private void requireUnexpired(boolean followsArrival) {
+    Duration lifetime = keys.lifetimeFor(run).orElse(null);
+    if (lifetime == null) {
+      return;
+    }
+    Duration safe = lifetime.minusNanos(Math.min(policy.timeoutNanos(), policy.deadlineNanos()));
+    long sentNanosAgo = policy.deadlines().host().nanoTime() - earlierCall.orElse(beganNanos);
+    boolean inThisAttempt =
+        (followsArrival || earlierCall.isPresent())
+            && Duration.ofNanos(sentNanosAgo).compareTo(safe) > 0;
+    if (inThisAttempt || run.filter(it -> it.hasAttemptOlderThan(safe)).isPresent()) {
+      var expired = UnsafeRequestException.expired(policy.service(), key, lifetime);
+      throw requests.map(attempt -> attempt.stop(expired)).orElse(expired);
+    }
+  }
+
+  private static boolean provesNotSent(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .anyMatch(
+            cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
+  }
+}

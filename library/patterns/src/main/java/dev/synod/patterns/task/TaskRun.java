@@ -1,0 +1,107 @@
+package dev.synod.patterns.task;
+
+import dev.synod.patterns.host.SimulationHook;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.queue.NewTask;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.Run;
+import dev.synod.patterns.work.UnsafeRequestException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The run of a claimed task. This class is thread-safe. */
+final class TaskRun implements Run {
+
+  /**
+   * The queue that has a canceled task for each ambiguous key. A task's note cannot keep that mark,
+   * because operators, crashes and workers of other releases replace the note.
+   */
+  private static final String AMBIGUOUS_KEYS = "synod/ambiguous-keys";
+
+  private final TaskRuntime runtime;
+  private final String queue;
+  private final HeldTask held;
+  private final Optional<Envelope.StoredRun> stored;
+  private volatile @Nullable String note;
+
+  TaskRun(TaskRuntime runtime, String queue, HeldTask held, Optional<Envelope.StoredRun> stored) {
+    this.runtime = runtime;
+    this.queue = queue;
+    this.held = held;
+    this.stored = stored;
+  }
+
+  @Override
+  public List<String> names() {
+    return List.of("task", queue, held.task().lease().id());
+  }
+
+  @Override
+  public Optional<String> id() {
+    return stored.map(Envelope.StoredRun::id);
+  }
+
+  /** An operator's retry and a postponement reset the count of attempts, but leave a note. */
+  @Override
+  public EarlierAttempts earlierAttempts() {
+    return held.task().attempt() > 1 || !note().isEmpty()
+        ? EarlierAttempts.POSSIBLE
+        : EarlierAttempts.NONE;
+  }
+
+  @Override
+  public boolean hasAttemptOlderThan(Duration time) {
+    Duration sinceDue =
+        held.task()
+            .age()
+            .minus(stored.map(Envelope.StoredRun::delay).orElse(Duration.ZERO))
+            .plusNanos(runtime.host().nanoTime() - held.startedAt);
+    return sinceDue.compareTo(time) > 0
+        && earlierAttempts() == EarlierAttempts.POSSIBLE
+        && !isRetriedDespiteExpiry();
+  }
+
+  /** Only the retry of a dead letter that has told the operator of the expiry accepts the risk. */
+  private boolean isRetriedDespiteExpiry() {
+    return held.task().attempt() == 1
+        && TaskOperator.isRetryAfter(note(), UnsafeRequestException.EXPIRED);
+  }
+
+  @Override
+  public boolean isAmbiguous(String key) {
+    return earlierAttempts() == EarlierAttempts.POSSIBLE && find(AMBIGUOUS_KEYS, key).isPresent();
+  }
+
+  @Override
+  public void markAmbiguous(String key) {
+    Bytes owner = StoredPayload.of(ResultCodec.text(), String.join(" ", names()));
+    NewTask mark = new NewTask(AMBIGUOUS_KEYS, key, null, owner, Duration.ZERO);
+    TaskStore store = runtime.store();
+    try {
+      store.transaction(connection ->
+          store.add(connection, List.of(mark)).getFirst()
+              && store.cancel(connection, AMBIGUOUS_KEYS, key));
+    } catch (Exception failure) {
+      throw new StoreException("cannot mark the key " + key + " as ambiguous", true, failure);
+    }
+  }
+
+  /** Reads the note at the first call. A claim does not return it, since most tasks need none. */
+  private String note() {
+    String known = note;
+    if (known == null) {
+      known = find(queue, held.task().lease().id()).map(StoredTask::note).orElse("deleted");
+      note = known;
+    }
+    return known;
+  }
+
+  private Optional<StoredTask> find(String name, String id) {
+    return SimulationHook.callStore(runtime.store(), () -> runtime.store().find(name, id));
+  }
+}

@@ -1,0 +1,331 @@
+package dev.synod.spring.call;
+
+import static dev.synod.spring.call.PaymentProvider.Behavior.DECLINED;
+import static dev.synod.spring.call.PaymentProvider.Behavior.HEALTHY;
+import static dev.synod.spring.call.PaymentProvider.Behavior.LOST_RESPONSE;
+import static dev.synod.spring.call.PaymentProvider.Behavior.SLOW;
+import static dev.synod.spring.call.PaymentProvider.Behavior.UNAUTHORIZED;
+import static dev.synod.spring.call.PaymentProvider.Behavior.UNAVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.idempotency.IdempotencyScope;
+import dev.synod.patterns.idempotency.Outcome;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.saga.CancelResult;
+import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOutcome;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.SignalResult;
+import dev.synod.patterns.saga.StepKey;
+import dev.synod.patterns.saga.StepRefusedException;
+import dev.synod.patterns.task.TaskOperator;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.Tasks;
+import dev.synod.patterns.work.StrictMode;
+import dev.synod.spring.call.PaymentProvider.Behavior;
+import dev.synod.spring.call.PaymentProvider.Dialect;
+import dev.synod.spring.call.Shop.Order;
+import java.io.IOException;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClient;
+
+/** The recipes of the library guides, against a provider that fails as real ones do. */
+@Timeout(120)
+@ParameterizedClass
+@EnumSource(Dialect.class)
+class RecipesTest {
+
+  record Item(String id, long cents) {}
+
+  record Round(String order, int number) {}
+
+  private final Shop shop;
+  private final TaskQueues queues;
+  private final RestClient bank;
+  private final List<String> released = new CopyOnWriteArrayList<>();
+
+  private Scope strict = Scope.NONE;
+
+  @BeforeEach
+  void enableStrictMode() {
+    strict = StrictMode.enable();
+  }
+
+  @AfterEach
+  void disableStrictMode() {
+    strict.close();
+  }
+
+  RecipesTest(Dialect dialect) throws IOException {
+    shop = new Shop(dialect, "bank.max-attempts=2");
+    queues = shop.queues;
+    bank = shop.bank.intercepted();
+  }
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  Order charge(Order order, StepKey key) throws StepRefusedException {
+    try {
+      bank.post().uri("/charges").body(order).retrieve().toBodilessEntity();
+      return order;
+    } catch (HttpClientErrorException declined) {
+      throw new StepRefusedException("declined: " + declined.getStatusCode());
+    }
+  }
+
+  private Saga<Order> reserving() {
+    return Saga.of("checkout", Order.class)
+        .step("stock", (order, key) -> order, (order, key) -> released.add(order.id()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "RATE_LIMITED"})
+  void aChargeIsThePivot(Behavior behavior) throws Exception {
+    shop.provider.next(behavior);
+
+    SagaOutcome<Order> outcome = shop.run(shop.sagas(reserving().pivot("charge", this::charge)));
+
+    boolean paid = behavior != DECLINED;
+    assertThat(outcome)
+        .isInstanceOf(paid ? SagaOutcome.Completed.class : SagaOutcome.Compensated.class);
+    assertThat(shop.provider.ledger()).hasSize(paid ? 1 : 0);
+    assertThat(released).hasSize(paid ? 0 : 1);
+  }
+
+  /** The compensation learns the outcome of the action by sending the action's request again. */
+  Saga<Order> refundable(Saga<Order> saga) {
+    return saga.step(
+        "charge",
+        (order, key) -> {
+          post("/charges", key.toString(), order);
+          return order;
+        },
+        (order, key) -> {
+          try {
+            post("/charges", key.toString(), order);
+          } catch (HttpClientErrorException declined) {
+            return;
+          }
+          post("/refunds", key + "/refund", order);
+        });
+  }
+
+  private void post(String path, String key, Order order) {
+    bank.post().uri(path).header("Idempotency-Key", key).body(order).retrieve().toBodilessEntity();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "UNAVAILABLE"})
+  void aCompensationRefundsExactlyWhatWasCharged(Behavior behavior) throws Exception {
+    shop.provider.next(behavior, UNAVAILABLE, HEALTHY, HEALTHY, LOST_RESPONSE);
+    Saga<Order> saga =
+        refundable(reserving())
+            .pivot(
+                "ship",
+                (order, key) -> {
+                  throw new StepRefusedException("no address");
+                });
+
+    assertThat(shop.run(shop.sagas(saga))).isInstanceOf(SagaOutcome.Compensated.class);
+    assertThat(shop.provider.ledger().stream().map(entry -> entry.split(" ", 2)[0]))
+        .isEqualTo(behavior == DECLINED ? List.of() : List.of("/charges", "/refunds"));
+  }
+
+  void refund(List<Item> items) {
+    for (Item item : items) {
+      bank.post()
+          .uri("/refunds")
+          .header(CallInterceptors.REQUEST_NAME, item.id())
+          .body(item.cents())
+          .retrieve()
+          .toBodilessEntity();
+    }
+  }
+
+  @Test
+  void equalRequestsHaveNames() throws Exception {
+    shop.provider.next(HEALTHY, SLOW);
+
+    TaskOperator.Case task =
+        shop.run((order, attempt) -> {
+          List<Item> items = List.of(new Item("hat", 500), new Item("cap", 500));
+          refund(attempt.attempt() == 1 ? items : items.reversed());
+        });
+
+    assertThat(task.state()).isEqualTo(TaskState.COMPLETED);
+    assertThat(shop.provider.ledger()).containsExactly("/refunds 500", "/refunds 500");
+  }
+
+  @Test
+  void theTasksOfEachTenantReachASharedReceiverOnce() throws Exception {
+    shop.provider.next(LOST_RESPONSE, UNAVAILABLE, HEALTHY, SLOW);
+    try (var other = new Shop(Dialect.IETF_DRAFT)) {
+      for (Shop tenant : List.of(shop, other)) {
+        Tasks<Order> webhooks =
+            tenant.queue((order, task) -> post("/webhook", task.uniqueKey(), order));
+        tenant.add(webhooks.inOrderOf("customer"), "17", Shop.ORDER);
+
+        assertThat(tenant.afterAMinute().state()).isEqualTo(TaskState.COMPLETED);
+      }
+    }
+    assertThat(shop.provider.ledger()).hasSize(2);
+  }
+
+  Tasks<Round> reminders() {
+    Tasks<Round> rounds = queues.of("reminders", Round.class);
+    return rounds.handleInTransaction((round, task, connection) -> {
+      if (remindIfUnpaid(round.order())) {
+        Round next = new Round(round.order(), round.number() + 1);
+        String id = next.order() + "/" + next.number();
+        rounds.in(connection).after(Duration.ofDays(3)).add(id, next);
+      }
+    });
+  }
+
+  private boolean remindIfUnpaid(String order) {
+    bank.post().uri("/reminders").body(order).retrieve().toBodilessEntity();
+    return shop.provider.ledger().size() < 6;
+  }
+
+  @Test
+  void eachRoundOfAFixedDelayHasItsOwnKeyAndAttempts() throws Exception {
+    for (int round = 0; round < 6; round++) {
+      shop.provider.next(LOST_RESPONSE, UNAVAILABLE, HEALTHY);
+    }
+    shop.add(reminders(), "17/1", new Round("17", 1));
+
+    assertThat(shop.time.advance(Duration.ofDays(30)))
+        .hasSize(2 * 6)
+        .allMatch(attempt -> attempt.number() <= 2);
+    assertThat(shop.provider.ledger()).hasSize(6);
+  }
+
+  Tasks<Order> timeLimits(Sagas<Order> checkouts) {
+    return queues.of("checkout-limit", Order.class, (order, task) -> checkouts.cancel(order.id()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"queued, 0, 0", "waiting, 1, 0", "slow, 0, 1", "charged, 0, 1"})
+  void aTimeLimitCancelsASagaOnlyBeforeItsPivot(String state, int releases, int charges)
+      throws Exception {
+    Duration wait = Duration.ofHours(state.equals("waiting") ? 2 : 0);
+    Sagas<Order> checkouts =
+        shop.sagas(reserving().sleep("wait", wait.plusMillis(1)).pivot("charge", this::charge));
+    if (state.equals("queued")) {
+      queues.operator().pause("saga/checkout", "stands for a backlog");
+    }
+    shop.provider.next(state.equals("slow") ? SLOW : HEALTHY);
+    shop.start(checkouts);
+    shop.add(timeLimits(checkouts).after(Duration.ofHours(1)), "17", Shop.ORDER);
+
+    shop.time.advance(Duration.ofMinutes(61));
+    queues.operator().resume("saga/checkout");
+    shop.time.advance(Duration.ofHours(2));
+
+    assertThat(queues.operator().find("checkout-limit", "17").orElseThrow().state())
+        .isEqualTo(TaskState.COMPLETED);
+    assertThat(checkouts.find("17"))
+        .containsInstanceOf(
+            charges == 0 ? SagaOutcome.Compensated.class : SagaOutcome.Completed.class);
+    assertThat(released).hasSize(releases);
+    assertThat(shop.provider.ledger()).hasSize(charges);
+    assertThat(checkouts.cancel("17"))
+        .isEqualTo(charges == 0 ? CancelResult.ALREADY_CANCELED : CancelResult.TOO_LATE);
+    assertThat(checkouts.cancel("18")).isEqualTo(CancelResult.NOT_FOUND);
+  }
+
+  @Test
+  void aSagaWhoseChargeIsInDoubtCannotBeCanceled() throws Exception {
+    shop.provider.next(LOST_RESPONSE);
+    shop.provider.next(Collections.nCopies(9, UNAUTHORIZED).toArray(Behavior[]::new));
+    Sagas<Order> checkouts = shop.sagas(reserving().pivot("charge", this::charge));
+    assertThat(shop.run(checkouts)).isInstanceOf(SagaOutcome.Parked.class);
+
+    assertThat(checkouts.cancel("17")).isEqualTo(CancelResult.TOO_LATE);
+    assertThat(shop.retryAsOperator(checkouts)).isInstanceOf(SagaOutcome.Completed.class);
+    assertThat(shop.provider.ledger()).hasSize(1);
+  }
+
+  @Test
+  void aLateSignalIsRefundedOnce() throws Exception {
+    Sagas<Order> checkouts =
+        shop.sagas(
+            reserving().await("paid", Item.class, Duration.ofHours(1), (order, item) -> order));
+    Tasks<Order> refunds = shop.queue((order, task) -> refund(List.of(new Item("hat", 500))));
+    shop.provider.next(SLOW);
+    shop.start(checkouts);
+    shop.time.runDue();
+    assertThat(checkouts.cancel("17")).isEqualTo(CancelResult.CANCELED);
+
+    for (int delivery = 0; delivery < 2; delivery++) {
+      try (Connection connection = shop.database.getConnection()) {
+        assertThat(checkouts.signal(connection, "17", "paid", new Item("hat", 500)))
+            .isEqualTo(SignalResult.TOO_LATE);
+        refunds.in(connection).add("17", Shop.ORDER);
+      }
+      assertThat(shop.afterAMinute().state()).isEqualTo(TaskState.COMPLETED);
+    }
+    assertThat(shop.provider.ledger()).containsExactly("/refunds 500");
+  }
+
+  @Test
+  void aRescheduledTaskRunsOnceAndItsCanceledIdIsRejected() throws Exception {
+    Tasks<Order> reminders = shop.queue((order, task) -> remindIfUnpaid(order.id()));
+    shop.provider.next(LOST_RESPONSE);
+    try (Connection connection = shop.database.getConnection()) {
+      Tasks<Order> later = reminders.in(connection).after(Duration.ofHours(1));
+      later.add("17-v1", Shop.ORDER);
+      later.cancel("17-v1");
+      assertThatThrownBy(() -> later.add("17-v1", Shop.ORDER)).hasMessageContaining("use a new ID");
+      later.add("17-v2", Shop.ORDER);
+    }
+
+    shop.time.advance(Duration.ofHours(2));
+
+    assertThat(shop.provider.ledger()).hasSize(1);
+  }
+
+  @Test
+  void anUnresolvedRequestIsReconciledWithTheProvider() throws Exception {
+    Idempotency idempotency = Idempotency.over(shop.store);
+    Callable<Outcome<String>> request =
+        () ->
+            idempotency.run(
+                new IdempotencyScope("", "pay"),
+                new IdempotencyKey("17"),
+                "",
+                () -> charge(Shop.ORDER, new StepKey("", "", "")).id());
+    shop.provider.next(SLOW);
+    assertThat(List.of(request.call(), request.call()))
+        .hasOnlyElementsOfType(Outcome.Unresolved.class);
+
+    assertThat(shop.provider.ledger()).hasSize(1);
+    var open = idempotency.reconciliation().list("", 9).cases().getFirst();
+    idempotency.reconciliation().completed(open, "paid", ResultCodec.text());
+
+    assertThat(request.call()).isEqualTo(new Outcome.Completed<>("paid", true));
+    assertThat(shop.provider.ledger()).hasSize(1);
+  }
+}

@@ -1,0 +1,361 @@
+package dev.synod.spring.call;
+
+import static dev.synod.spring.call.PaymentProvider.Behavior.HEALTHY;
+import static dev.synod.spring.call.PaymentProvider.Behavior.LOST_RESPONSE;
+import static dev.synod.spring.call.PaymentProvider.Behavior.UNAVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.idempotency.ActionResult;
+import dev.synod.patterns.idempotency.FailureClassifier;
+import dev.synod.patterns.idempotency.Fingerprint;
+import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.idempotency.IdempotencyOptions;
+import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
+import dev.synod.patterns.idempotency.IdempotencyScope;
+import dev.synod.patterns.idempotency.Outcome;
+import dev.synod.patterns.idempotency.ResultCodec;
+import dev.synod.patterns.lease.Leases;
+import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOutcome;
+import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.StepAction;
+import dev.synod.patterns.schedule.RecurringTasks;
+import dev.synod.patterns.schedule.Schedule;
+import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.patterns.task.TaskOperator;
+import dev.synod.patterns.task.TaskRejectedException;
+import dev.synod.patterns.task.Tasks;
+import dev.synod.patterns.work.StrictMode;
+import dev.synod.spring.call.PaymentProvider.Dialect;
+import dev.synod.spring.call.Shop.Order;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The keys of strict mode derive from the identity of a run, and not from a request's body. */
+@Timeout(120)
+class StrictKeysTest {
+
+  private static final IdempotencyScope SCOPE = new IdempotencyScope("", "pay");
+  private static final IdempotencyKey KEY = new IdempotencyKey("17");
+
+  private Scope strict = Scope.NONE;
+
+  @BeforeEach
+  void enableStrictMode() {
+    strict = StrictMode.enable();
+  }
+
+  @AfterEach
+  void disableStrictMode() {
+    strict.close();
+  }
+
+  private static Idempotency runningAgain(CoordinationStore store) {
+    IdempotencyOptions options = IdempotencyOptions.DEFAULT.withRecovery(Recovery.RUN_AGAIN);
+    return new Idempotency(Leases.over(store), options, FailureClassifier.cautious());
+  }
+
+  private static Outcome<String> request(Idempotency idempotency, Runnable action)
+      throws InterruptedException {
+    return idempotency.run(
+        SCOPE,
+        KEY,
+        "",
+        () -> {
+          action.run();
+          return "paid";
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(Dialect.class)
+  void aRetryWithAGeneratedIdChargesNothingMoreAndEndsUnknown(Dialect dialect) throws Exception {
+    try (var shop = new Shop(dialect, "bank.max-attempts=1")) {
+      shop.provider.next(LOST_RESPONSE);
+
+      TaskOperator.Case task = shop.run((order, it) -> shop.bank.charge("payment " + it.attempt()));
+
+      assertThat(shop.provider.ledger()).containsExactly("/charges payment 1");
+      assertThat(task.state()).isEqualTo(TaskState.DEAD);
+      assertThat(task.note()).contains("does not show whether an earlier request");
+    }
+  }
+
+  @Test
+  void aSecondRequestStaysUnsentUntilTheCodeNamesIt() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      List<String> paid = new CopyOnWriteArrayList<>();
+      AtomicReference<String> version = new AtomicReference<>("unnamed");
+      TaskOperator.Case task =
+          shop.run((order, attempt) -> {
+            for (String item : List.of("hat", "cap")) {
+              if (!paid.contains(item)) {
+                switch (version.get()) {
+                  case "unnamed" -> shop.bank.charge("5");
+                  case "named" -> shop.bank.charge(item, "5");
+                  default -> throw new TaskRejectedException("another failure replaces the note");
+                }
+                paid.add(item);
+              }
+            }
+          });
+      assertThat(task.attempts()).isOne();
+      assertThat(task.note()).contains("Synod-Request-Name", "POST /charges, without a name");
+
+      for (String next : List.of("unnamed", "broken", "unnamed")) {
+        version.set(next);
+        assertThat(shop.retryAsOperator().state()).isEqualTo(TaskState.DEAD);
+      }
+      assertThat(shop.provider.sent("Idempotency-Key")).hasSize(1);
+
+      version.set("named");
+      assertThat(shop.retryAsOperator().state()).isEqualTo(TaskState.COMPLETED);
+      assertThat(shop.provider.ledger()).hasSize(2);
+      assertThat(shop.provider.sent(CallInterceptors.REQUEST_NAME)).containsOnly("");
+    }
+  }
+
+  private static void chargeTwiceAndCatch(Shop shop, List<String> paid) {
+    for (String item : List.of("hat", "cap")) {
+      try {
+        if (!paid.contains(item)) {
+          shop.bank.charge("5");
+          paid.add(item);
+        }
+      } catch (RuntimeException ignored) {
+        // The application continues with the next item.
+      }
+    }
+  }
+
+  @Test
+  void aHandlerThatCatchesTheErrorStillFails() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      assertThat(shop.run((order, task) -> chargeTwiceAndCatch(shop, new ArrayList<>())).state())
+          .isEqualTo(TaskState.DEAD);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"step", "branch", "pivot"})
+  void aSagaIsParkedAndARetryDoesNotReuseTheKey(String kind) throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      List<String> paid = new CopyOnWriteArrayList<>();
+      StepAction<Order> charge =
+          (order, key) -> {
+            chargeTwiceAndCatch(shop, paid);
+            return order;
+          };
+      Saga<Order> empty = Saga.of("checkout", Order.class);
+      Sagas<Order> sagas =
+          shop.sagas(
+              switch (kind) {
+                case "step" -> empty.step("charge", charge, (order, key) -> {});
+                case "pivot" -> empty.pivot("charge", charge);
+                default ->
+                    empty.parallel(both ->
+                        both.step("mail", (order, key) -> order, (order, key) -> {})
+                            .step("charge", charge, (order, key) -> {}));
+              });
+
+      assertThat(shop.run(sagas))
+          .isInstanceOfSatisfying(
+              SagaOutcome.Parked.class,
+              parked -> assertThat(parked.reason()).contains("POST /charges, without a name"));
+      assertThat(shop.retryAsOperator(sagas)).isInstanceOf(SagaOutcome.Parked.class);
+      assertThat(shop.provider.sent("Idempotency-Key")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aRequestThatRunsAgainWaitsForAnOperatorInstead() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      List<String> paid = new CopyOnWriteArrayList<>();
+      for (int retry = 0; retry < 2; retry++) {
+        assertThat(request(runningAgain(shop.store), () -> chargeTwiceAndCatch(shop, paid)))
+            .isInstanceOf(Outcome.Unresolved.class);
+      }
+
+      assertThat(paid).containsExactly("hat");
+      assertThat(runningAgain(shop.store).reconciliation().list("", 9).cases()).hasSize(1);
+    }
+  }
+
+  @Test
+  void theApplicationMayRepeatANamedRequestOnlyUnchangedAndAfterAFailure() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT, "bank.max-attempts=1")) {
+      shop.provider.next(LOST_RESPONSE);
+      TaskOperator.Case task =
+          shop.run((order, attempt) -> {
+            assertThatThrownBy(() -> shop.bank.charge("hat", "5"))
+                .isInstanceOf(CallFailedException.class);
+            shop.bank.charge("hat", "5");
+            shop.bank.charge("hat", "5");
+          });
+
+      assertThat(shop.provider.sent("Idempotency-Key")).hasSize(2);
+      assertThat(task.note()).endsWith("named 'hat'");
+      assertThatThrownBy(() -> shop.bank.charge("hat", "5")).hasMessageContaining("runs no task");
+    }
+  }
+
+  @Test
+  void aTaskCanPollOnePath() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      shop.run((order, task) -> {
+        for (int poll = 0; poll < 2; poll++) {
+          shop.bank.intercepted().get().uri("/charges/1").retrieve().toBodilessEntity();
+        }
+      });
+
+      assertThat(shop.provider.sent("Idempotency-Key")).hasSize(2).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void runsWithEqualNamesInTwoDatabasesHaveDifferentKeys() throws Exception {
+    try (var north = new Shop(Dialect.IETF_DRAFT);
+        var south = new Shop(Dialect.IETF_DRAFT)) {
+      BankClient bank = north.bank;
+      for (Shop tenant : List.of(north, south)) {
+        tenant.run((order, task) -> {
+          bank.charge("derived in a task");
+          bank.chargeWithKey(CompletableFuture.supplyAsync(task::uniqueKey).join(), "of a task");
+        });
+        tenant.run(
+            tenant.sagas(
+                Saga.of("checkout", Order.class)
+                    .pivot(
+                        "charge",
+                        (order, key) -> {
+                          bank.charge("derived in a step");
+                          bank.chargeWithKey(key.toString(), "of a step");
+                          return order;
+                        })));
+        Idempotency.over(tenant.store)
+            .execute(
+                SCOPE,
+                KEY,
+                Fingerprint.of(Bytes.EMPTY),
+                ResultCodec.text(),
+                context -> {
+                  bank.charge("derived in a request");
+                  bank.chargeWithKey(context.downstreamKey("charge").value(), "of a request");
+                  return new ActionResult.Definite<>("paid");
+                });
+        RecurringTasks.of(tenant.queues)
+            .declare(
+                "fee",
+                Schedule.every(Duration.ofDays(1))
+                    .startingAt(Instant.EPOCH)
+                    .endingAt(Instant.EPOCH.plusSeconds(1)))
+            .handle((occurrence, task) -> bank.charge("derived in an occurrence"));
+        tenant.time.runDue();
+      }
+
+      assertThat(north.provider.ledger()).hasSize(2 * 7);
+    }
+  }
+
+  @Test
+  void aReusedTaskIdHasAnotherKey() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      Tasks<Order> charges = shop.queue((order, task) -> shop.bank.charge("5"));
+      for (int use = 0; use < 2; use++) {
+        shop.add(charges, "17", Shop.ORDER);
+        shop.time.runDue();
+        assertThat(shop.table.cleanUp("charges", Duration.ZERO, 1)).isOne();
+      }
+
+      assertThat(shop.provider.ledger()).hasSize(2);
+    }
+  }
+
+  @Test
+  void aLateRetryOfADeadLetterWaitsUntilTheOperatorHasBeenTold() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE);
+      assertThat(shop.run((order, task) -> shop.bank.charge("5")).state())
+          .isEqualTo(TaskState.DEAD);
+      shop.time.advance(PaymentProvider.KEY_LIFETIME);
+
+      assertThat(shop.retryAsOperator().note())
+          .startsWith("The idempotency key may have expired")
+          .contains(shop.provider.sent("Idempotency-Key").getFirst());
+      assertThat(shop.provider.ledger()).hasSize(1);
+
+      assertThat(shop.retryAsOperator().state()).isEqualTo(TaskState.COMPLETED);
+    }
+  }
+
+  @Test
+  void aLongerLifetimeAllowsTheRetry() throws Exception {
+    try (var shop = new Shop(Dialect.ADYEN, "bank.max-attempts=1", "bank.key-lifetime=7d")) {
+      shop.provider.next(UNAVAILABLE, UNAVAILABLE, UNAVAILABLE);
+      shop.run((order, task) -> shop.bank.charge("5"));
+      shop.time.advance(Duration.ofDays(6));
+      TaskOperator.Case task = shop.retryAsOperator();
+      assertThat(task.state()).as(task.note()).isEqualTo(TaskState.COMPLETED);
+    }
+  }
+
+  @Test
+  void aDelayOrAWaitDoesNotCountTowardTheLifetime() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      Duration month = Duration.ofDays(30);
+      shop.provider.next(LOST_RESPONSE, HEALTHY, LOST_RESPONSE);
+      shop.add(shop.queue((order, task) -> shop.bank.charge("5")).after(month), "17", Shop.ORDER);
+      Sagas<Order> sagas = shop.sagas(chargeAfter(shop, month.plusDays(1)));
+      shop.start(sagas);
+
+      shop.time.advance(month.plusDays(2));
+
+      assertThat(shop.task().state()).isEqualTo(TaskState.COMPLETED);
+      assertThat(sagas.find("17")).containsInstanceOf(SagaOutcome.Completed.class);
+      assertThat(shop.provider.ledger()).hasSize(2);
+    }
+  }
+
+  private static Saga<Order> chargeAfter(Shop shop, Duration wait) {
+    return Saga.of("checkout", Order.class)
+        .sleep("wait", wait)
+        .pivot(
+            "charge",
+            (order, key) -> {
+              shop.bank.chargeWithKey(key.toString(), "5");
+              return order;
+            });
+  }
+
+  @Test
+  void aLateRetryOfAParkedSagaWaitsUntilTheOperatorHasBeenTold() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE);
+      Sagas<Order> sagas = shop.sagas(chargeAfter(shop, Duration.ofSeconds(1)));
+      assertThat(shop.run(sagas)).isInstanceOf(SagaOutcome.Parked.class);
+      shop.time.advance(PaymentProvider.KEY_LIFETIME);
+
+      assertThat(shop.retryAsOperator(sagas).toString()).contains("may have expired", "as new.");
+      assertThat(shop.provider.ledger()).hasSize(1);
+
+      assertThat(shop.retryAsOperator(sagas)).isInstanceOf(SagaOutcome.Completed.class);
+    }
+  }
+}

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
-/** Synod with its default options, except for the concurrency. */
+/**
+ * Synod with its default options, except for the concurrency. Local workers are woken after each
+ * commit, as the starter does.
+ */
 final class SynodTasks implements Contender {
   private final Database database;
   private final Ledger ledger;
@@ -20,6 +23,7 @@ final class SynodTasks implements Contender {
   private final TaskQueues workers;
   private final Tasks<Mail> mails;
   private final Use use;
+  private final boolean remote;
 
   /** The features that the tasks use. */
   enum Use {
@@ -51,6 +55,7 @@ final class SynodTasks implements Contender {
 
   private SynodTasks(Database database, Ledger ledger, Use use, boolean remote) {
     this.use = use;
+    this.remote = remote;
     this.database = database;
     this.ledger = ledger;
     PostgresTaskSchema.create(database.pool());
@@ -97,6 +102,9 @@ final class SynodTasks implements Contender {
       add(connection, number);
       commit[0] = System.nanoTime();
     });
+    if (!remote) {
+      workers.wake("mail");
+    }
     return commit[0];
   }
 

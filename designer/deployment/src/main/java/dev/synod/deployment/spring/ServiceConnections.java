@@ -5,6 +5,7 @@ import dev.synod.deployment.template.Templates;
 import dev.synod.design.architecture.WorkQueue;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The databases and topics of one service, around which its own settings are written. */
 public final class ServiceConnections {
@@ -31,7 +32,13 @@ public final class ServiceConnections {
 
   /** Returns an {@code application.yaml} with these settings and those of the starter's tasks. */
   public String withStarter(String settings) {
-    return files.application(settings + queryTimeout() + store() + taskSource(), tasks);
+    List<Client> withTables =
+        Stream.concat(
+                primary().filter(ServiceConnections::acceptsTables).stream(), taskClient().stream())
+            .toList();
+    return files.application(
+        settings + queryTimeout() + store() + taskSource(),
+        tasks + new StrictProperties(withTables).text());
   }
 
   /** Returns an {@code application.yaml} with these settings. */

@@ -87,7 +87,9 @@ public final class SpringFiles {
   public List<BuildFile> files() {
     List<BuildFile> files = new ArrayList<>();
     String tasks = new TaskProperties(clients, clients).text();
-    files.add(new BuildFile("application.yaml", application("", tasks)));
+    List<Client> withTasks = clients.stream().filter(TaskProperties::mayHaveTasks).toList();
+    String strict = withTasks.isEmpty() ? "" : new StrictProperties(withTasks).text();
+    files.add(new BuildFile("application.yaml", application("", tasks + strict)));
     if (hasContainers()) {
       files.addAll(compose());
     }

@@ -44,7 +44,7 @@ record TaskProperties(List<Client> clients, List<Client> sources) {
         .text("tasks");
   }
 
-  private static boolean mayHaveTasks(Client client) {
+  static boolean mayHaveTasks(Client client) {
     return client.cluster().mayHaveTasks() && ENGINES.contains(client.image());
   }
 }

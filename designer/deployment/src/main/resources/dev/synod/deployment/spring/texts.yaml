@@ -330,6 +330,17 @@ tasks: |
   synod.idempotency.retention: {{days}}d
   {{/days}}
 
+strict: |
+
+  # Synod's starter derives idempotency keys from the identity of each task, saga or request, and
+  # fails where it would otherwise only warn of a loss.
+  synod.strict: true
+  {{#lossy}}
+  # The starter cannot confirm that a failover of {{lossy}} keeps every commit, and would not start.
+  # This also permits locks and sagas there, which such a failover can break.
+  synod.durability.accept-data-loss: true
+  {{/lossy}}
+
 production-kafka: |
 
   # The team that operates Kafka supplies the brokers, and the security settings to add here.

@@ -76,6 +76,7 @@ public final class CallRecord {
    * @deprecated {@link KeyedRequests} counts equal requests
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
   public int successesOf(String request) {
     return 0;
   }

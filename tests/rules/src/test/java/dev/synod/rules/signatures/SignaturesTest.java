@@ -2,8 +2,7 @@ package dev.synod.rules.signatures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.synod.testing.Integration;
@@ -75,6 +74,25 @@ class SignaturesTest {
   }
 
   @Test
+  void aNewRecordingLeavesOutInternalElements() throws IOException {
+    JavaClasses types =
+        new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
+            .importPackages("dev.synod.patterns.call", "dev.synod.patterns.work");
+    byte[] recorded = Signatures.promisedBy(types, ROOT);
+    byte[] today = Signatures.of(names(recorded), ROOT, UnaryOperator.identity());
+
+    assertThat(names(recorded))
+        .contains(ROOT + "patterns/call/Calls")
+        .noneMatch(name -> name.contains("/work/"));
+    assertThat(Breaks.between(recorded, today)).isEmpty();
+    assertThat(Breaks.between(today, recorded))
+        .anyMatch(removed -> removed.contains("checkResponsesWith"))
+        .noneMatch(removed -> removed.contains("keyLifetime"));
+  }
+
+  @Test
   void eachBreakIsNamedAndAdditionsAreNone() throws IOException {
     String root = "broken/signatures/";
     byte[] released =
@@ -117,28 +135,16 @@ class SignaturesTest {
     return names;
   }
 
-  /** Together with all that it is nested in. */
-  private static boolean isPublic(JavaClass type) {
-    return type.getModifiers().contains(JavaModifier.PUBLIC)
-        && type.getEnclosingClass().map(SignaturesTest::isPublic).orElse(true);
-  }
-
   @Test
   @Tag("recording")
   void recordWhatIsThereNow() throws IOException {
-    List<String> names =
+    JavaClasses types =
         new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .withImportOption(location -> !location.contains("-tests.jar"))
-                // The agent contains a relocated copy of ASM.
-                .withImportOption(location -> !location.contains("dev/synod/agent/asm/"))
-                .importPackages(LIBRARIES)
-                .stream()
-                .filter(SignaturesTest::isPublic)
-                .map(JavaClass::getName)
-                .map(name -> name.replace('.', '/'))
-                .toList();
-    Files.write(
-        Path.of("target", "released.jar"), Signatures.of(names, ROOT, UnaryOperator.identity()));
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
+            // The agent contains a relocated copy of ASM.
+            .withImportOption(location -> !location.contains("dev/synod/agent/asm/"))
+            .importPackages(LIBRARIES);
+    Files.write(Path.of("target", "released.jar"), Signatures.promisedBy(types, ROOT));
   }
 }

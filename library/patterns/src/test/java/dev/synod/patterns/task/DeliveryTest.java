@@ -23,6 +23,7 @@ class DeliveryTest {
   private final QueueWorld world = new QueueWorld();
 
   @Test
+  @SuppressWarnings("deprecation") // The released key must not change.
   void aFailedTaskIsRetriedWithTheSameIdempotencyKeyAndAHigherToken() {
     world.host.run(() -> {
       List<Task> attempts = new ArrayList<>();

@@ -85,7 +85,10 @@ public final class CallPolicies {
   void reportAtStartup() {
     reportUnusedNames();
     List<String> keyed =
-        configured.keySet().stream().filter(name -> configured.get(name).addsKeys()).toList();
+        configured.entrySet().stream()
+            .filter(each -> each.getValue().addsKeys())
+            .map(Map.Entry::getKey)
+            .toList();
     if (!keyed.isEmpty() && !StrictMode.isEnabled()) {
       LoggerFactory.getLogger(CallPolicies.class)
           .warn(

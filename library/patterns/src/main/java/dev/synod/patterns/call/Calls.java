@@ -107,18 +107,19 @@ public final class Calls {
    */
   public <T extends @Nullable Object, X extends Exception> T keyed(
       IdempotencyKey key, KeyedAttempt<T, X> attempt) throws X {
-    return withKey(key.value(), true, () -> attempt.run(key));
+    return withKey(key.value(), "", true, () -> attempt.run(key));
   }
 
   /**
    * Like {@link #keyed}, for a request that already carries its key, which can have any syntax.
    *
+   * @param target the method and path of the request, or an empty string if they are unknown
    * @param retries false if an enclosing call makes the retries
    */
   @Internal
   public <T extends @Nullable Object, X extends Exception> T withKey(
-      String key, boolean retries, Attempt<T, X> attempt) throws X {
-    KeyedCall keyed = new KeyedCall(policy, keys, key);
+      String key, String target, boolean retries, Attempt<T, X> attempt) throws X {
+    KeyedCall keyed = new KeyedCall(policy, keys, key, target);
     Attempt<T, X> transmission = () -> keyed.transmit(attempt);
     return keyed.run(() -> call(apart(transmission), retries ? maxAttempts : 1, false));
   }

@@ -214,9 +214,10 @@ public final class CallsBuilder {
   }
 
   /**
-   * Sets the client errors, from 400 to 499, that the service sends only as the result of a
-   * request. After a request with the same key may have arrived, any other client error leaves the
-   * outcome unknown, unless it has the header {@code Idempotent-Replayed: true}. Default: 402.
+   * Sets the client errors, from 400 to 499, with which the service only declines a request,
+   * without any effect. After a request with the same key may have arrived, any other client error
+   * leaves the outcome unknown, unless it has the header {@code Idempotent-Replayed: true}.
+   * Default: 402.
    */
   public CallsBuilder resultStatuses(List<Integer> statuses) {
     if (statuses.stream().anyMatch(status -> status < 400 || status > 499)) {

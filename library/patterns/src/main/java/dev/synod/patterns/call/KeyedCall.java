@@ -1,6 +1,7 @@
 package dev.synod.patterns.call;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.work.KeyDigest;
 import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.Run.EarlierAttempts;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,11 +43,13 @@ final class KeyedCall {
   private final Policy policy;
   private final KeyPolicy keys;
   private final String key;
+  private final String target;
   private final Optional<KeyedRequests> requests = UnitOfWork.current().requests();
   private final Optional<Run> run = requests.map(KeyedRequests::run);
   private final long beganNanos;
   private final Optional<Long> earlierCall;
   private final boolean wasUnanswered;
+  private final boolean isInherited;
 
   /** The attempts of this call that may have taken effect, including the running ones. */
   private final AtomicInteger arrivals = new AtomicInteger();
@@ -88,13 +92,15 @@ final class KeyedCall {
     }
   }
 
-  KeyedCall(Policy policy, KeyPolicy keys, String key) {
+  KeyedCall(Policy policy, KeyPolicy keys, String key, String target) {
     this.policy = policy;
     this.keys = keys;
     this.key = key;
+    this.target = target;
     this.beganNanos = policy.deadlines().host().nanoTime();
     this.earlierCall = requests.flatMap(attempt -> attempt.firstArrival(key));
     this.wasUnanswered = keys.isUnanswered(key);
+    this.isInherited = run.filter(it -> it.inheritsKey(key)).isPresent();
   }
 
   /** Checks a client error, if the calling thread is in an attempt of a call with a key. */
@@ -110,6 +116,8 @@ final class KeyedCall {
   <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempts) throws X {
     requests.ifPresent(KeyedRequests::requireNotStopped);
     requireUnexpired(false);
+    Optional<KeyedRequests.Request> own =
+        requests.filter(it -> it.run().isOwnKey(key)).map(this::addWithOwnKey);
     try {
       return attempts.run();
     } catch (CallRefusedException refused) {
@@ -128,10 +136,27 @@ final class KeyedCall {
       if (arrived) {
         requests.ifPresent(attempt -> attempt.recordArrival(key, beganNanos));
       }
+      if (arrived && answered) {
+        own.ifPresent(KeyedRequests.Request::succeeded);
+      }
       if (wasUnanswered == answered && (arrived || answered)) {
         keys.setUnanswered(key, !answered);
       }
     }
+  }
+
+  /** The key of a whole run cannot tell a second request from a retry of the first. */
+  private KeyedRequests.Request addWithOwnKey(KeyedRequests attempt) {
+    String advice =
+        "Two requests have the key of the whole task or step, so the second was not sent."
+            + " Append a different suffix to the key of each. The first may have taken effect,"
+            + " and a suffix gives it a new key: make the code skip it before you retry, or"
+            + " finish the work by hand. Requests to '%s' %s";
+    return attempt.addByKey(
+        KeyDigest.of(List.of(policy.service(), target, key)),
+        true,
+        "",
+        () -> advice.formatted(policy.service(), target).strip());
   }
 
   /** Makes one attempt, in the thread that sends the request. */
@@ -158,7 +183,7 @@ final class KeyedCall {
   }
 
   private boolean followsEarlierCall() {
-    return earlierCall.isPresent() || wasUnanswered;
+    return earlierCall.isPresent() || wasUnanswered || isInherited;
   }
 
   /**
@@ -177,8 +202,8 @@ final class KeyedCall {
 
   private String unknownOutcome(int status) {
     return ("status %d does not show whether an earlier request with the key %s has taken effect."
-            + " If '%s' sends this status only as the result of a request, add it to the"
-            + " service's result statuses")
+            + " If '%s' uses this status only to decline a request without any effect, add it"
+            + " to the service's result statuses")
         .formatted(status, key, policy.service());
   }
 
@@ -193,7 +218,11 @@ final class KeyedCall {
     boolean inThisAttempt =
         (followsArrival || earlierCall.isPresent())
             && Duration.ofNanos(sentNanosAgo).compareTo(safe) > 0;
-    if (inThisAttempt || run.filter(it -> it.hasAttemptOlderThan(safe)).isPresent()) {
+    boolean inEarlierAttempt =
+        run.filter(it ->
+                it.hasAttemptOlderThan(safe) || (isInherited && it.hasInheritedKeyOlderThan(safe)))
+            .isPresent();
+    if (inThisAttempt || inEarlierAttempt) {
       var expired = UnsafeRequestException.expired(policy.service(), key, lifetime);
       throw requests.map(attempt -> attempt.stop(expired)).orElse(expired);
     }

@@ -379,6 +379,9 @@ public final class SagaOperator {
     if (!staysAtStep || (verb.equals(RETRY) && progress.run().expired())) {
       Optional<ManualTime> manual = queues == null ? Optional.empty() : queues.manualTime();
       next = next.startingAt(manual.map(ManualTime::now).or(leases.host()::timeOfDay));
+      if (staysAtStep) {
+        next = next.with(next.run().withActionSince(next.run().since()));
+      }
     }
     if (dryRun) {
       return true;

@@ -514,8 +514,12 @@ final class SagaRun<T> {
       return next;
     }
     wasInterrupted = false;
-    boolean mayBeLost = SagaRunner.mayLoseProgress(leases) && !needsFlush(next);
-    return mayBeLost ? next : next.startingAt(runner.timeOfDay());
+    if (SagaRunner.mayLoseProgress(leases) && !needsFlush(next)) {
+      return next.startingAt(progress.run().since());
+    }
+    StoredRun run = next.run().startingAt(runner.timeOfDay());
+    boolean undoesFailedStep = next.index() == progress.index();
+    return next.with(undoesFailedStep ? run.withActionSince(progress.run().since()) : run);
   }
 
   private boolean needsFlush(Progress next) {

@@ -34,12 +34,26 @@ record StepRun(
 
   @Override
   public boolean hasAttemptOlderThan(Duration time) {
-    return isRepeated
-        && progress
-            .run()
-            .since()
-            .flatMap(since -> timeOfDay.get().filter(since.plus(time)::isBefore))
-            .isPresent();
+    return isRepeated && isOlder(progress.run().since(), time);
+  }
+
+  private boolean isOlder(Optional<Instant> start, Duration time) {
+    return start.flatMap(since -> timeOfDay.get().filter(since.plus(time)::isBefore)).isPresent();
+  }
+
+  @Override
+  public boolean isOwnKey(String sent) {
+    return id().isPresent() && key.toString().equals(sent);
+  }
+
+  @Override
+  public boolean inheritsKey(String sent) {
+    return !progress.phase().isForward() && isOwnKey(sent);
+  }
+
+  @Override
+  public boolean hasInheritedKeyOlderThan(Duration time) {
+    return isOlder(progress.run().actions().map(StoredRun.Actions::current), time);
   }
 
   @Override

@@ -16,12 +16,26 @@ import java.util.stream.Stream;
  * @param id the run ID, if the saga was started in strict mode
  * @param since a time before which no attempt of the current step has begun, if one is known
  * @param expired whether the saga is parked because a key of the current step may have expired
+ * @param actions when the actions began, if the saga has a run ID
  * @param ambiguous the keys that a step has tried to use for two requests
  */
 record StoredRun(
-    Optional<String> id, Optional<Instant> since, boolean expired, List<String> ambiguous) {
+    Optional<String> id,
+    Optional<Instant> since,
+    boolean expired,
+    Optional<Actions> actions,
+    List<String> ambiguous) {
 
-  static final StoredRun NONE = new StoredRun(Optional.empty(), Optional.empty(), false, List.of());
+  /**
+   * Bounds the age of the key that a compensation shares with its action.
+   *
+   * @param first the start of the saga
+   * @param current a time before which the action of the current step has not begun
+   */
+  record Actions(Instant first, Instant current) {}
+
+  static final StoredRun NONE =
+      new StoredRun(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of());
 
   /**
    * The version of the data that an entry with a run ID declares; a text has the actual version.
@@ -32,6 +46,8 @@ record StoredRun(
 
   private static final Pattern ID = Pattern.compile("run ([0-9a-z]+) with version ([0-9]{1,10})");
   private static final Pattern SINCE = Pattern.compile("step since ([0-9]{1,18})( expired)?");
+  private static final Pattern ACTIONS =
+      Pattern.compile("actions since ([0-9]{1,18}) ([0-9]{1,18})");
   private static final Pattern AMBIGUOUS = Pattern.compile("ambiguous ([0-9a-f-]+)");
 
   StoredRun {
@@ -39,19 +55,27 @@ record StoredRun(
   }
 
   StoredRun identifiedBy(Optional<String> other) {
-    return new StoredRun(other, since, expired, ambiguous);
+    return new StoredRun(other, since, expired, actions, ambiguous);
   }
 
   /** Returns this run at a step that has sent nothing before the given time. */
   StoredRun startingAt(Optional<Instant> now) {
-    return new StoredRun(
-        id, now.map(time -> time.truncatedTo(ChronoUnit.MILLIS)), false, ambiguous);
+    Optional<Instant> start = now.map(time -> time.truncatedTo(ChronoUnit.MILLIS));
+    Optional<Instant> first = actions.map(Actions::first).or(() -> id.flatMap(any -> start));
+    return new StoredRun(id, start, false, first.map(time -> new Actions(time, time)), ambiguous);
+  }
+
+  /** Returns this run with a closer bound for the start of the current step's action. */
+  StoredRun withActionSince(Optional<Instant> start) {
+    Optional<Actions> closer =
+        actions.map(known -> new Actions(known.first(), start.orElse(known.current())));
+    return new StoredRun(id, since, expired, closer, ambiguous);
   }
 
   StoredRun stoppedBy(UnsafeRequestException unsafe) {
     Optional<String> key = unsafe.ambiguousKey();
     List<String> keys = Stream.concat(ambiguous.stream(), key.stream()).toList();
-    return new StoredRun(id, since, expired || key.isEmpty(), keys);
+    return new StoredRun(id, since, expired || key.isEmpty(), actions, keys);
   }
 
   /** Returns the stored texts, for data of the given version. */
@@ -60,6 +84,12 @@ record StoredRun(
     id.ifPresent(run -> all.add("run " + run + " with version " + version));
     since.ifPresent(
         time -> all.add("step since " + time.toEpochMilli() + (expired ? " expired" : "")));
+    actions.ifPresent(times ->
+        all.add(
+            "actions since "
+                + times.first().toEpochMilli()
+                + " "
+                + times.current().toEpochMilli()));
     ambiguous.forEach(key -> all.add("ambiguous " + key));
     return all;
   }
@@ -68,19 +98,28 @@ record StoredRun(
   Optional<StoredRun> read(String text) {
     Matcher run = ID.matcher(text);
     Matcher time = SINCE.matcher(text);
+    Matcher times = ACTIONS.matcher(text);
     Matcher key = AMBIGUOUS.matcher(text);
     if (run.matches()) {
       return Optional.of(identifiedBy(Optional.of(run.group(1))));
     }
     if (time.matches()) {
-      Instant start = Instant.ofEpochMilli(Long.parseLong(time.group(1)));
-      return Optional.of(new StoredRun(id, Optional.of(start), time.group(2) != null, ambiguous));
+      Optional<Instant> start = Optional.of(instant(time.group(1)));
+      return Optional.of(new StoredRun(id, start, time.group(2) != null, actions, ambiguous));
+    }
+    if (times.matches()) {
+      Actions read = new Actions(instant(times.group(1)), instant(times.group(2)));
+      return Optional.of(new StoredRun(id, since, expired, Optional.of(read), ambiguous));
     }
     if (!key.matches()) {
       return Optional.empty();
     }
     List<String> keys = Stream.concat(ambiguous.stream(), Stream.of(key.group(1))).toList();
-    return Optional.of(new StoredRun(id, since, expired, keys));
+    return Optional.of(new StoredRun(id, since, expired, actions, keys));
+  }
+
+  private static Instant instant(String epochMillis) {
+    return Instant.ofEpochMilli(Long.parseLong(epochMillis));
   }
 
   /** Returns the version of the data of an entry that has these texts and declares this version. */

@@ -1,8 +1,6 @@
 package dev.synod.patterns.task;
 
-import dev.synod.patterns.work.KeyDigest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,7 +25,7 @@ public record Task(
    */
   public String uniqueKey() {
     return RunIds.of(this)
-        .map(run -> KeyDigest.of(List.of("task", queue, id, run)))
+        .map(run -> TaskRun.uniqueKey(queue, id, run))
         .orElseGet(this::idempotencyKey);
   }
 

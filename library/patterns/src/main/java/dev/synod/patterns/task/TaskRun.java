@@ -7,6 +7,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.KeyDigest;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
@@ -70,6 +71,17 @@ final class TaskRun implements Run {
   private boolean isRetriedDespiteExpiry() {
     return held.task().attempt() == 1
         && TaskOperator.isRetryAfter(note(), UnsafeRequestException.EXPIRED);
+  }
+
+  @Override
+  public boolean isOwnKey(String key) {
+    return id().map(run -> uniqueKey(queue, held.task().lease().id(), run))
+        .filter(key::equals)
+        .isPresent();
+  }
+
+  static String uniqueKey(String queue, String id, String run) {
+    return KeyDigest.of(List.of("task", queue, id, run));
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -127,9 +128,23 @@ public final class KeyedRequests {
    *
    * @param isNamed whether the application has named the request, and may therefore send the same
    *     content again after a failure
-   * @return the request, or empty if the key belongs to another request
+   * @param advice returns the message of the exception
+   * @throws UnsafeRequestException if the key belongs to another request, in this attempt or an
+   *     earlier one
    */
-  public Optional<Request> addByKey(String key, boolean isNamed, String content) {
+  public Request addByKey(String key, boolean isNamed, String content, Supplier<String> advice) {
+    requireNotStopped();
+    Optional<Request> added =
+        run().isAmbiguous(key) ? Optional.empty() : addIfFree(key, isNamed, content);
+    if (added.isEmpty()) {
+      var ambiguous = stop(UnsafeRequestException.ambiguous(key, advice.get()));
+      run().markAmbiguous(key);
+      throw ambiguous;
+    }
+    return added.get();
+  }
+
+  private Optional<Request> addIfFree(String key, boolean isNamed, String content) {
     shared.lock.lock();
     try {
       boolean isTaken =

@@ -37,6 +37,21 @@ public interface Run {
     return false;
   }
 
+  /** Returns whether a key is the one that the application gets for the whole run with an ID. */
+  default boolean isOwnKey(String key) {
+    return false;
+  }
+
+  /** Returns whether an earlier run may have sent a key, as the action before a compensation. */
+  default boolean inheritsKey(String key) {
+    return false;
+  }
+
+  /** Returns whether an inherited key may have been sent more than the given time ago. */
+  default boolean hasInheritedKeyOlderThan(Duration time) {
+    return false;
+  }
+
   /** Returns whether an earlier attempt has tried to use this key for two requests. */
   default boolean isAmbiguous(String key) {
     return false;

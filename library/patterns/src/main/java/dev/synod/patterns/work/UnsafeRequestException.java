@@ -33,8 +33,9 @@ public final class UnsafeRequestException extends IllegalArgumentException {
   public static UnsafeRequestException expired(String service, String key, Duration lifetime) {
     return new UnsafeRequestException(
         ("%s. Look up the key %s at '%s', which keeps keys for %s. If the request has taken"
-                + " effect, cancel the task or skip the step. If it has not, retry: all requests"
-                + " are then sent again, and the service treats them as new.")
+                + " effect, finish the work by hand, and cancel the task, skip the step or"
+                + " complete the request. If it has not, retry: all requests are then sent again,"
+                + " and the service treats them as new.")
             .formatted(
                 EXPIRED, key, service, lifetime.toString().substring(2).toLowerCase(Locale.ROOT)),
         null);

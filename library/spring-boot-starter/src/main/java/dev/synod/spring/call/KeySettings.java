@@ -11,8 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param keyLifetime How long the service remembers an idempotency key. A later retry waits for an
  *     operator. Defaults to 24 hours with {@code synod.strict}, and is otherwise unlimited.
- * @param resultStatuses Client errors that the service sends only as the result of a request. After
- *     a request with the same key may have arrived, any other leaves the outcome unknown.
+ * @param resultStatuses Client errors with which the service only declines a request, without any
+ *     effect. After a request with the same key may have arrived, any other leaves the outcome
+ *     unknown.
  */
 @Internal
 public record KeySettings(

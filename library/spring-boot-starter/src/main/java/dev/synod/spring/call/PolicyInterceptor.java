@@ -81,7 +81,8 @@ record PolicyInterceptor(
     boolean retries = !Deadlines.ofJvm().isInCall();
     String key = request.getHeaders().getFirst(IdempotentHttp.KEY);
     if (key != null && !isSafe(request)) {
-      return calls.withKey(key, retries, attempt);
+      return calls.withKey(
+          key, request.getMethod() + " " + request.getURI().getRawPath(), retries, attempt);
     }
     if (!retries) {
       return calls.once(attempt);

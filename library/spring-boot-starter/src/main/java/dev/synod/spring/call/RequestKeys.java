@@ -83,7 +83,6 @@ final class RequestKeys {
       HttpRequest request,
       @Nullable String name,
       String content) {
-    attempt.requireNotStopped();
     Run run = attempt.run();
     String target = request.getMethod() + " " + request.getURI().getRawPath();
     List<String> fields = new ArrayList<>(run.names());
@@ -97,14 +96,8 @@ final class RequestKeys {
               + " again. To prevent that, add a task that makes the call.",
           service);
     }
-    Optional<KeyedRequests.Request> added =
-        run.isAmbiguous(key) ? Optional.empty() : attempt.addByKey(key, name != null, content);
-    if (added.isEmpty()) {
-      var ambiguous = attempt.stop(UnsafeRequestException.ambiguous(key, advice(target, name)));
-      run.markAmbiguous(key);
-      throw ambiguous;
-    }
-    return new Key(key, added.get()::succeeded);
+    var added = attempt.addByKey(key, name != null, content, () -> advice(target, name));
+    return new Key(key, added::succeeded);
   }
 
   /** A saga stores 500 characters of a failure, so the advice precedes the path and the name. */

@@ -132,7 +132,8 @@ class PaymentPropertyTest {
     List<Arguments> cases = new ArrayList<>();
     for (Work work : Work.values()) {
       // A silent provider differs from a slow one only in the real time that a timeout takes.
-      for (Behavior behavior : EnumSet.complementOf(EnumSet.of(SILENT))) {
+      // The client error of a first request, as after a duplicate, is for the application to judge.
+      for (Behavior behavior : EnumSet.complementOf(EnumSet.of(SILENT, Behavior.DUPLICATED))) {
         // A rolled-back request leaves no record of its age, as the starter's warning says.
         if (work != Work.REQUEST_IN_A_TRANSACTION || behavior != Behavior.EXPIRED_KEY) {
           for (int round = 0; round < Cases.of(2, 200); round++) {

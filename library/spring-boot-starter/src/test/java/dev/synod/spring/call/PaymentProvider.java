@@ -57,6 +57,9 @@ final class PaymentProvider implements AutoCloseable {
     EXPIRED_KEY,
     /** A gateway responds with 504. The request takes effect after three retries have met it. */
     SLOW,
+    /** A gateway sends the request twice, and returns the response to the second. */
+    DUPLICATED,
+
     /** Like {@link #SLOW}, but there is no response, so the client times out. */
     SILENT,
     /** These three are rejected before the provider looks up the key. */
@@ -144,7 +147,8 @@ final class PaymentProvider implements AutoCloseable {
     if (status == CLOSED) {
       throw new IOException("the server closes the connection after an exception");
     } else if (status != NO_RESPONSE) {
-      exchange.sendResponseHeaders(status, -1);
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(("id of " + body).getBytes(StandardCharsets.UTF_8));
       exchange.close();
     }
   }
@@ -157,6 +161,10 @@ final class PaymentProvider implements AutoCloseable {
       case UNAVAILABLE -> 503;
       case RATE_LIMITED -> 429;
       case UNAUTHORIZED -> 401;
+      case DUPLICATED -> {
+        respond(exchange, body, Behavior.SLOW);
+        yield respond(exchange, body, Behavior.HEALTHY);
+      }
       case HEALTHY, DECLINED, UNKNOWN_CUSTOMER, LOST_RESPONSE, EXPIRED_KEY, SLOW, SILENT ->
           isKnown
               ? repeat(exchange, Objects.requireNonNull(first), body)

@@ -18,6 +18,7 @@ import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.CancelResult;
 import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOperator;
 import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.SignalResult;
@@ -37,6 +38,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,8 @@ import org.springframework.web.client.RestClient;
 class RecipesTest {
 
   record Item(String id, long cents) {}
+
+  record Checkout(String id, @Nullable String charge) {}
 
   record Round(String order, int number) {}
 
@@ -90,8 +94,11 @@ class RecipesTest {
     try {
       bank.post().uri("/charges").body(order).retrieve().toBodilessEntity();
       return order;
-    } catch (HttpClientErrorException declined) {
-      throw new StepRefusedException("declined: " + declined.getStatusCode());
+    } catch (HttpClientErrorException error) {
+      if (error.getStatusCode().value() == 402) {
+        throw new StepRefusedException("the card was declined");
+      }
+      throw error;
     }
   }
 
@@ -101,7 +108,8 @@ class RecipesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "RATE_LIMITED"})
+  @EnumSource(
+      names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "RATE_LIMITED", "DUPLICATED"})
   void aChargeIsThePivot(Behavior behavior) throws Exception {
     shop.provider.next(behavior);
 
@@ -114,43 +122,83 @@ class RecipesTest {
     assertThat(released).hasSize(paid ? 0 : 1);
   }
 
-  /** The compensation learns the outcome of the action by sending the action's request again. */
-  Saga<Order> refundable(Saga<Order> saga) {
-    return saga.step(
-        "charge",
-        (order, key) -> {
-          post("/charges", key.toString(), order);
-          return order;
-        },
-        (order, key) -> {
-          try {
-            post("/charges", key.toString(), order);
-          } catch (HttpClientErrorException declined) {
-            return;
-          }
-          post("/refunds", key + "/refund", order);
-        });
+  Checkout pay(Checkout checkout, StepKey key) {
+    return new Checkout(checkout.id(), post("/charges", key.toString(), checkout.id()));
   }
 
-  private void post(String path, String key, Order order) {
-    bank.post().uri(path).header("Idempotency-Key", key).body(order).retrieve().toBodilessEntity();
+  void refund(Checkout checkout, StepKey key) {
+    String charge;
+    try {
+      charge = checkout.charge() != null ? checkout.charge() : pay(checkout, key).charge();
+    } catch (HttpClientErrorException declined) {
+      return;
+    }
+    post("/refunds", key + "/refund", charge);
+  }
+
+  String post(String path, String key, Object body) {
+    return bank.post()
+        .uri(path)
+        .header("Idempotency-Key", key)
+        .body(body)
+        .retrieve()
+        .body(String.class);
+  }
+
+  /** Starts a saga that charges, waits for two days, and is then rejected. */
+  private Sagas<Checkout> startRejected(Saga<Checkout> charging) throws Exception {
+    Sagas<Checkout> checkouts =
+        shop.sagas(
+            charging
+                .sleep("wait", Duration.ofDays(2))
+                .pivot(
+                    "ship",
+                    (checkout, key) -> {
+                      throw new StepRefusedException("no address");
+                    }));
+    try (Connection connection = shop.database.getConnection()) {
+      checkouts.start(connection, "17", new Checkout("17", null));
+    }
+    shop.time.advance(Duration.ofDays(6));
+    return checkouts;
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "UNAVAILABLE"})
+  @EnumSource(names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "UNAVAILABLE", "DUPLICATED"})
   void aCompensationRefundsExactlyWhatWasCharged(Behavior behavior) throws Exception {
-    shop.provider.next(behavior, UNAVAILABLE, HEALTHY, HEALTHY, LOST_RESPONSE);
-    Saga<Order> saga =
-        refundable(reserving())
-            .pivot(
-                "ship",
-                (order, key) -> {
-                  throw new StepRefusedException("no address");
-                });
+    shop.provider.next(behavior, UNAUTHORIZED, UNAUTHORIZED, HEALTHY, LOST_RESPONSE);
 
-    assertThat(shop.run(shop.sagas(saga))).isInstanceOf(SagaOutcome.Compensated.class);
-    assertThat(shop.provider.ledger().stream().map(entry -> entry.split(" ", 2)[0]))
-        .isEqualTo(behavior == DECLINED ? List.of() : List.of("/charges", "/refunds"));
+    Sagas<Checkout> checkouts =
+        startRejected(
+            Saga.of("checkout", Checkout.class)
+                .sleep("delay", Duration.ofDays(2))
+                .step("charge", this::pay, this::refund));
+
+    assertThat(checkouts.find("17")).containsInstanceOf(SagaOutcome.Compensated.class);
+    assertThat(shop.provider.ledger())
+        .isEqualTo(behavior == DECLINED ? List.of() : List.of("/charges 17", "/refunds id of 17"));
+  }
+
+  @Test
+  void aCompensationDoesNotRepeatAChargeWhoseKeyHasExpired() throws Exception {
+    Sagas<Checkout> checkouts =
+        startRejected(
+            Saga.of("checkout", Checkout.class)
+                .step(
+                    "charge",
+                    (checkout, key) -> new Checkout(pay(checkout, key).id(), null),
+                    this::refund));
+
+    assertThat(checkouts.find("17").orElseThrow())
+        .isInstanceOf(SagaOutcome.Parked.class)
+        .asString()
+        .contains("may have expired", "as new.");
+    assertThat(shop.provider.ledger()).containsExactly("/charges 17");
+
+    SagaOperator operator = SagaOperator.over(shop.store).withQueues(queues);
+    operator.retry(operator.find("saga/checkout/17").orElseThrow(), "ann");
+    assertThat(checkouts.await("17", Duration.ofMinutes(1)))
+        .containsInstanceOf(SagaOutcome.Compensated.class);
   }
 
   void refund(List<Item> items) {

@@ -85,7 +85,7 @@ final class Shop implements AutoCloseable {
     return afterAMinute();
   }
 
-  Sagas<Order> sagas(Saga<Order> saga) {
+  <T> Sagas<T> sagas(Saga<T> saga) {
     SagaOptions options = SagaOptions.DEFAULT.onAnyStore().withAttempts(5);
     return new Sagas<>(Leases.over(store), options, queues, saga, List.of());
   }

@@ -216,6 +216,35 @@ class StrictKeysTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theKeyOfAWholeTaskServesOneRequest(boolean intercepted) throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      List<String> paid = new CopyOnWriteArrayList<>();
+      TaskOperator.Case task =
+          shop.run((order, attempt) -> {
+            while (paid.size() < 2) {
+              if (intercepted) {
+                shop.bank
+                    .intercepted()
+                    .post()
+                    .uri("/charges")
+                    .header("Idempotency-Key", attempt.uniqueKey())
+                    .retrieve()
+                    .toBodilessEntity();
+              } else {
+                shop.bank.chargeWithKey(attempt.uniqueKey(), "5");
+              }
+              paid.add("item");
+            }
+          });
+
+      assertThat(task.note()).contains("Append a different suffix");
+      assertThat(shop.retryAsOperator().state()).isEqualTo(TaskState.DEAD);
+      assertThat(shop.provider.sent("Idempotency-Key")).hasSize(1);
+    }
+  }
+
   @Test
   void aTaskCanPollOnePath() throws Exception {
     try (var shop = new Shop(Dialect.IETF_DRAFT)) {

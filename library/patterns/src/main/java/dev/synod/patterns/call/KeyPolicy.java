@@ -1,12 +1,15 @@
 package dev.synod.patterns.call;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.StrictMode;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,11 @@ final class KeyPolicy {
 
   /** The latest keys whose calls have had no result, for retries that Synod does not make. */
   private final SequencedSet<String> unanswered = new LinkedHashSet<>();
+
+  private final Map<String, Running> running = new ConcurrentHashMap<>();
+
+  /** The calls with one key that are running, and whether two of them have overlapped. */
+  private record Running(int calls, boolean haveOverlapped) {}
 
   /**
    * Creates a policy.
@@ -59,6 +67,21 @@ final class KeyPolicy {
 
   void checkResponseIn(Exception failure) {
     responseCheck.accept(failure);
+  }
+
+  /** Counts a call with a key until the scope is closed. */
+  Scope countAsRunning(String key) {
+    running.merge(
+        key, new Running(1, false), (others, one) -> new Running(others.calls() + 1, true));
+    return () ->
+        running.computeIfPresent(
+            key, (same, all) -> all.calls() == 1 ? null : new Running(all.calls() - 1, true));
+  }
+
+  /** Returns whether a running call has overlapped another with its key, as hedged attempts do. */
+  boolean hasOverlapped(String key) {
+    Running all = running.get(key);
+    return all != null && all.haveOverlapped();
   }
 
   boolean isUnanswered(String key) {

@@ -8,13 +8,17 @@ import dev.synod.patterns.work.Run.EarlierAttempts;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
 import dev.synod.patterns.work.UnsafeRequestException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.net.http.HttpResponse;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -61,6 +65,7 @@ final class KeyedCall {
     final boolean followsArrival = arrivals.getAndIncrement() > 0 || followsEarlierCall();
     final Scope counted = requests.map(KeyedRequests::countAsArrived).orElse(Scope.NONE);
     boolean hadNoEffect;
+    boolean isChecked;
 
     void recordNoEffect() {
       if (!hadNoEffect) {
@@ -70,8 +75,20 @@ final class KeyedCall {
       }
     }
 
+    void requireNoDoubt(Exception failure) {
+      keys.checkResponseIn(failure);
+      if (!isChecked && isInDoubt(followsArrival, 0)) {
+        throw unknown(
+            ("%s does not show whether an earlier request with the key %s has taken effect."
+                    + " Return the HttpResponse from the attempt, and judge its status afterward")
+                .formatted(failure.getClass().getName(), key),
+            failure);
+      }
+    }
+
     void requireResult(int status, Function<String, Optional<String>> header)
         throws UnavailableException {
+      isChecked = true;
       if (header.apply(HttpCalls.RESULT_NOT_KEPT_HEADER).isPresent()) {
         throw new UnavailableException(
             "status %d: the request with the key %s has taken effect, but its result was not kept"
@@ -112,23 +129,33 @@ final class KeyedCall {
     }
   }
 
+  /**
+   * Checks the failure of an asynchronous attempt, whose response another thread has judged without
+   * knowing of earlier requests. Outside strict mode, programs keep getting their own exceptions.
+   */
+  static void requireNoDoubt(Exception failure) {
+    Transmission current = CURRENT.get();
+    if (current != null && StrictMode.isEnabled() && mayPassForRefusal(failure)) {
+      current.requireNoDoubt(failure);
+    }
+  }
+
   /** Runs the attempts, each of which passes through {@link #transmit}. */
   <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempts) throws X {
     requests.ifPresent(KeyedRequests::requireNotStopped);
     requireUnexpired(false);
     Optional<KeyedRequests.Request> own =
         requests.filter(it -> it.run().isOwnKey(key)).map(this::addWithOwnKey);
-    try {
+    Scope running = keys.countAsRunning(key);
+    try (running) {
       return attempts.run();
     } catch (CallRefusedException refused) {
       // A refusal tells the caller that the request has had no effect.
       if (arrivals.get() > 0 || isInDoubt(followsEarlierCall(), 0)) {
-        UnavailableException unknown =
-            new UnavailableException(
-                "%s, but an earlier request with the key %s may have taken effect"
-                    .formatted(refused.getMessage(), key));
-        unknown.initCause(refused);
-        throw new UncheckedIOException(unknown);
+        throw unknown(
+            "%s, but an earlier request with the key %s may have taken effect"
+                .formatted(refused.getMessage(), key),
+            refused);
       }
       throw refused;
     } finally {
@@ -169,6 +196,9 @@ final class KeyedCall {
     CURRENT.set(transmission);
     try {
       T result = attempt.run();
+      if (result instanceof HttpResponse<?> response && !transmission.isChecked) {
+        requireResultIn(response);
+      }
       answered = true;
       return result;
     } catch (Exception failure) {
@@ -182,6 +212,36 @@ final class KeyedCall {
     }
   }
 
+  private static void requireResultIn(HttpResponse<?> response) {
+    try {
+      HttpCalls.requireResult(response.statusCode(), response.headers()::firstValue);
+    } catch (UnavailableException unknown) {
+      throw new UncheckedIOException(unknown);
+    }
+  }
+
+  /** Returns whether a failure is neither a lost response nor one of Synod's own. */
+  private static boolean mayPassForRefusal(Exception failure) {
+    return causesOf(failure)
+        .noneMatch(cause ->
+            cause instanceof IOException
+                || cause instanceof SQLException
+                || cause instanceof TimeoutException
+                || cause instanceof InterruptedException
+                || cause instanceof DeadlineExceededException
+                || cause instanceof UnsafeRequestException);
+  }
+
+  private static UncheckedIOException unknown(String reason, Exception cause) {
+    UnavailableException unknown = new UnavailableException(reason);
+    unknown.initCause(cause);
+    return new UncheckedIOException(unknown);
+  }
+
+  private static Stream<Throwable> causesOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+
   private boolean followsEarlierCall() {
     return earlierCall.isPresent() || wasUnanswered || isInherited;
   }
@@ -193,6 +253,7 @@ final class KeyedCall {
    */
   private boolean isInDoubt(boolean followsArrival, int status) {
     return followsArrival
+        || keys.hasOverlapped(key)
         || switch (run.map(Run::earlierAttempts).orElse(EarlierAttempts.NONE)) {
           case NONE -> false;
           case POSSIBLE -> true;
@@ -229,8 +290,7 @@ final class KeyedCall {
   }
 
   private static boolean provesNotSent(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
+    return causesOf(failure)
         .anyMatch(
             cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A migration from an earlier definition to its replacement. It checks the function of the
@@ -61,9 +62,35 @@ record Migration<S, T>(
     checkPendingBranches(old, saga, index);
     Progress migrated = converted(old.within(saga.definition(), index), saga, next.data());
     checkWait(old, migrated);
+    if (kind == Kind.RETRIABLE && old.run().id().isPresent()) {
+      migrated = migrated.with(keepingKeys(old, saga, index));
+    }
     return saga.steps().get(index) instanceof Step.Group<T> group
         ? migrated.with(groupProgress(old, saga, group))
         : migrated;
+  }
+
+  /** Returns the run in which a renamed step, whose request may have arrived, keeps its keys. */
+  private static StoredRun keepingKeys(Progress old, Saga<?> saga, int index) {
+    List<String> known =
+        IntStream.range(0, old.steps().size())
+            .mapToObj(old::branches)
+            .flatMap(List::stream)
+            .toList();
+    List<String> removed =
+        effects(old, old.index()).stream().filter(name -> indexOf(name, saga) < 0).toList();
+    List<String> added =
+        saga.steps().get(index).names().stream().filter(name -> !known.contains(name)).toList();
+    if (removed.isEmpty() || added.isEmpty()) {
+      return old.run();
+    }
+    if (removed.size() > 1 || added.size() > 1) {
+      throw new IllegalArgumentException(
+          ("cannot migrate: %s may have run, and which of %s must keep their idempotency keys is"
+                  + " unknown; rename one parallel step in each migration")
+              .formatted(removed, added));
+    }
+    return old.run().renaming(removed.getFirst(), added.getFirst());
   }
 
   /** If the record type changes, the application's function alone decides what is kept. */

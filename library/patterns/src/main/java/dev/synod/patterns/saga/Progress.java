@@ -138,7 +138,8 @@ record Progress(
    */
   StepKey key(String saga, String id, String step) {
     String reused = texts.before() == 0 ? saga : saga + "~" + texts.before();
-    return new StepKey(run().id().map(run -> reused + "~" + run).orElse(reused), id, step);
+    return new StepKey(
+        run().id().map(run -> reused + "~" + run).orElse(reused), id, run().originalName(step));
   }
 
   StoredRun run() {

@@ -476,6 +476,9 @@ final class SagaRun<T> {
     } else {
       host.signal().awaitUntil(host.nanoTime() + pause);
     }
+    if (progress.phase().isForward() && progress.canBeUndone()) {
+      write(progress); // Fails if the saga has been canceled, and perhaps compensated, meanwhile.
+    }
   }
 
   private void release(Progress next, Duration dueIn) throws RunStoppedException {

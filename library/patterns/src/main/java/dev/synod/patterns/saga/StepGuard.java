@@ -5,6 +5,8 @@ import dev.synod.patterns.framework.FrameworkTransactions;
 import dev.synod.patterns.framework.FrameworkTransactions.Enlistment;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.guard.JdbcFence.Connections;
+import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.UnitOfWork;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -154,6 +156,7 @@ public final class StepGuard {
     }
     rename(connection, key, "", "");
     effect.on(connection);
+    UnitOfWork.current().requests().ifPresent(KeyedRequests::requireNotStopped);
     SQLException failure = null;
     try {
       if (rename(connection, key, shown(key), " and step = ''")) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param since a time before which no attempt of the current step has begun, if one is known
  * @param expired whether the saga is parked because a key of the current step may have expired
  * @param actions when the actions began, if the saga has a run ID
+ * @param renames the steps that a migration has renamed after they may have begun, oldest first
  * @param ambiguous the keys that a step has tried to use for two requests
  */
 record StoredRun(
@@ -24,6 +25,7 @@ record StoredRun(
     Optional<Instant> since,
     boolean expired,
     Optional<Actions> actions,
+    List<Rename> renames,
     List<String> ambiguous) {
 
   /**
@@ -34,8 +36,11 @@ record StoredRun(
    */
   record Actions(Instant first, Instant current) {}
 
+  record Rename(String from, String to) {}
+
   static final StoredRun NONE =
-      new StoredRun(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of());
+      new StoredRun(
+          Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), List.of());
 
   /**
    * The version of the data that an entry with a run ID declares; a text has the actual version.
@@ -48,34 +53,51 @@ record StoredRun(
   private static final Pattern SINCE = Pattern.compile("step since ([0-9]{1,18})( expired)?");
   private static final Pattern ACTIONS =
       Pattern.compile("actions since ([0-9]{1,18}) ([0-9]{1,18})");
+  private static final Pattern RENAMED = Pattern.compile("renamed (\\S+) to (\\S+)");
   private static final Pattern AMBIGUOUS = Pattern.compile("ambiguous ([0-9a-f-]+)");
 
   StoredRun {
+    renames = List.copyOf(renames);
     ambiguous = ambiguous.stream().distinct().toList();
   }
 
   StoredRun identifiedBy(Optional<String> other) {
-    return new StoredRun(other, since, expired, actions, ambiguous);
+    return new StoredRun(other, since, expired, actions, renames, ambiguous);
   }
 
   /** Returns this run at a step that has sent nothing before the given time. */
   StoredRun startingAt(Optional<Instant> now) {
     Optional<Instant> start = now.map(time -> time.truncatedTo(ChronoUnit.MILLIS));
     Optional<Instant> first = actions.map(Actions::first).or(() -> id.flatMap(any -> start));
-    return new StoredRun(id, start, false, first.map(time -> new Actions(time, time)), ambiguous);
+    return new StoredRun(
+        id, start, false, first.map(time -> new Actions(time, time)), renames, ambiguous);
   }
 
   /** Returns this run with a closer bound for the start of the current step's action. */
   StoredRun withActionSince(Optional<Instant> start) {
     Optional<Actions> closer =
         actions.map(known -> new Actions(known.first(), start.orElse(known.current())));
-    return new StoredRun(id, since, expired, closer, ambiguous);
+    return new StoredRun(id, since, expired, closer, renames, ambiguous);
+  }
+
+  StoredRun renaming(String from, String to) {
+    List<Rename> all = Stream.concat(renames.stream(), Stream.of(new Rename(from, to))).toList();
+    return new StoredRun(id, since, expired, actions, all, ambiguous);
+  }
+
+  /** Returns the name that a step had in its first attempt. */
+  String originalName(String step) {
+    String name = step;
+    for (Rename rename : renames.reversed()) {
+      name = rename.to().equals(name) ? rename.from() : name;
+    }
+    return name;
   }
 
   StoredRun stoppedBy(UnsafeRequestException unsafe) {
     Optional<String> key = unsafe.ambiguousKey();
     List<String> keys = Stream.concat(ambiguous.stream(), key.stream()).toList();
-    return new StoredRun(id, since, expired || key.isEmpty(), actions, keys);
+    return new StoredRun(id, since, expired || key.isEmpty(), actions, renames, keys);
   }
 
   /** Returns the stored texts, for data of the given version. */
@@ -90,6 +112,7 @@ record StoredRun(
                 + times.first().toEpochMilli()
                 + " "
                 + times.current().toEpochMilli()));
+    renames.forEach(rename -> all.add("renamed " + rename.from() + " to " + rename.to()));
     ambiguous.forEach(key -> all.add("ambiguous " + key));
     return all;
   }
@@ -99,23 +122,28 @@ record StoredRun(
     Matcher run = ID.matcher(text);
     Matcher time = SINCE.matcher(text);
     Matcher times = ACTIONS.matcher(text);
+    Matcher renamed = RENAMED.matcher(text);
     Matcher key = AMBIGUOUS.matcher(text);
     if (run.matches()) {
       return Optional.of(identifiedBy(Optional.of(run.group(1))));
     }
     if (time.matches()) {
       Optional<Instant> start = Optional.of(instant(time.group(1)));
-      return Optional.of(new StoredRun(id, start, time.group(2) != null, actions, ambiguous));
+      return Optional.of(
+          new StoredRun(id, start, time.group(2) != null, actions, renames, ambiguous));
     }
     if (times.matches()) {
       Actions read = new Actions(instant(times.group(1)), instant(times.group(2)));
-      return Optional.of(new StoredRun(id, since, expired, Optional.of(read), ambiguous));
+      return Optional.of(new StoredRun(id, since, expired, Optional.of(read), renames, ambiguous));
+    }
+    if (renamed.matches()) {
+      return Optional.of(renaming(renamed.group(1), renamed.group(2)));
     }
     if (!key.matches()) {
       return Optional.empty();
     }
     List<String> keys = Stream.concat(ambiguous.stream(), Stream.of(key.group(1))).toList();
-    return Optional.of(new StoredRun(id, since, expired, actions, keys));
+    return Optional.of(new StoredRun(id, since, expired, actions, renames, keys));
   }
 
   private static Instant instant(String epochMillis) {

@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class TaskRun implements Run {
 
   /**
-   * The queue that has a canceled task for each ambiguous key. A task's note cannot keep that mark,
-   * because operators, crashes and workers of other releases replace the note.
+   * The queue that has a canceled task for each ambiguous key and each early start. A task's note
+   * cannot keep such a mark, because operators, crashes and workers of other releases replace the
+   * note.
    */
-  private static final String AMBIGUOUS_KEYS = "synod/ambiguous-keys";
+  private static final String MARKS = "synod/key-marks";
 
   private final TaskRuntime runtime;
   private final String queue;
@@ -57,14 +58,25 @@ final class TaskRun implements Run {
 
   @Override
   public boolean hasAttemptOlderThan(Duration time) {
-    Duration sinceDue =
-        held.task()
-            .age()
-            .minus(stored.map(Envelope.StoredRun::delay).orElse(Duration.ZERO))
-            .plusNanos(runtime.host().nanoTime() - held.startedAt);
-    return sinceDue.compareTo(time) > 0
+    return sinceFirstAttempt().compareTo(time) > 0
         && earlierAttempts() == EarlierAttempts.POSSIBLE
         && !isRetriedDespiteExpiry();
+  }
+
+  /** Returns the time since the task became due, or since an operator ran it before its delay. */
+  private Duration sinceFirstAttempt() {
+    Duration delay = stored.map(Envelope.StoredRun::delay).orElse(Duration.ZERO);
+    Duration age = held.task().age().plusNanos(runtime.host().nanoTime() - held.startedAt);
+    if (delay.isZero() || earlierAttempts() == EarlierAttempts.NONE) {
+      return age.minus(delay);
+    }
+    String early = "early " + id().orElseThrow();
+    Optional<Duration> ageAtEarlyStart =
+        find(MARKS, early).map(mark -> Duration.parse(mark.payload().toUtf8()));
+    if (ageAtEarlyStart.isEmpty() && age.compareTo(delay) < 0) {
+      mark(early, Bytes.utf8(age.toString()));
+    }
+    return age.minus(ageAtEarlyStart.orElse(delay));
   }
 
   /** Only the retry of a dead letter that has told the operator of the expiry accepts the risk. */
@@ -86,20 +98,22 @@ final class TaskRun implements Run {
 
   @Override
   public boolean isAmbiguous(String key) {
-    return earlierAttempts() == EarlierAttempts.POSSIBLE && find(AMBIGUOUS_KEYS, key).isPresent();
+    return earlierAttempts() == EarlierAttempts.POSSIBLE && find(MARKS, key).isPresent();
   }
 
   @Override
   public void markAmbiguous(String key) {
-    Bytes owner = StoredPayload.of(ResultCodec.text(), String.join(" ", names()));
-    NewTask mark = new NewTask(AMBIGUOUS_KEYS, key, null, owner, Duration.ZERO);
+    mark(key, StoredPayload.of(ResultCodec.text(), String.join(" ", names())));
+  }
+
+  private void mark(String key, Bytes payload) {
+    NewTask mark = new NewTask(MARKS, key, null, payload, Duration.ZERO);
     TaskStore store = runtime.store();
     try {
       store.transaction(connection ->
-          store.add(connection, List.of(mark)).getFirst()
-              && store.cancel(connection, AMBIGUOUS_KEYS, key));
+          store.add(connection, List.of(mark)).getFirst() && store.cancel(connection, MARKS, key));
     } catch (Exception failure) {
-      throw new StoreException("cannot mark the key " + key + " as ambiguous", true, failure);
+      throw new StoreException("cannot store the mark " + key, true, failure);
     }
   }
 

@@ -107,6 +107,17 @@ public final class KeyedRequests {
     return new KeyedRequests(shared, Stream.concat(outer.stream(), Stream.of(innermost)).toList());
   }
 
+  /** Returns whether another repetition has sent this content again after it had succeeded. */
+  public boolean wasSentTwiceByOtherRepetition(String content) {
+    shared.lock.lock();
+    try {
+      return shared.requests.getOrDefault(content, List.of()).stream()
+          .anyMatch(request -> request.ordinal > 0 && isOtherRepetition(request.position));
+    } finally {
+      shared.lock.unlock();
+    }
+  }
+
   /** Adds a request whose key derives from its content and from its ordinal. */
   public Request addByContent(String content) {
     shared.lock.lock();

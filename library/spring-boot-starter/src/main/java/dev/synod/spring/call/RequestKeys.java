@@ -115,6 +115,15 @@ final class RequestKeys {
 
   private Key ofContent(KeyedRequests attempt, String digest) {
     String content = service + " " + digest;
+    if (!attempt.isStored() && attempt.wasSentTwiceByOtherRepetition(content)) {
+      LOG.warn(
+          "Repeated code has sent equal requests to '{}', and Synod cannot tell which of them it"
+              + " is sending again. This one has a new key, and can take effect twice. Give each"
+              + " request a {} header, and set synod.strict=true.",
+          service,
+          CallInterceptors.REQUEST_NAME);
+      return randomKey(); // An earlier key would drop the request if the code skips finished ones.
+    }
     KeyedRequests.Request added = attempt.addByContent(content);
     List<String> fields = new ArrayList<>(attempt.run().names());
     if (!attempt.isStored()) {

@@ -10,6 +10,7 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.spring.call.Shop.Order;
 import dev.synod.spring.idempotency.Idempotent;
@@ -90,6 +91,25 @@ class RepeatedCodeTest {
                 }
                 return true;
               }));
+    }
+  }
+
+  @Test
+  void outsideARunARepetitionThatSkipsTheFirstOfTwoEqualRequestsLosesNothing() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      shop.provider.next(Behavior.HEALTHY, Behavior.UNAVAILABLE);
+
+      shop.bank
+          .policies()
+          .to("outer")
+          .idempotent(() -> {
+            for (; runs.get() < 2; runs.incrementAndGet()) {
+              shop.bank.charge("5");
+            }
+            return true;
+          });
+
+      assertThat(shop.provider.ledger()).hasSize(2);
     }
   }
 

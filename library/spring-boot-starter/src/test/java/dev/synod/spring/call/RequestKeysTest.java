@@ -34,6 +34,7 @@ class RequestKeysTest {
     return key("http://bank/charges", "application/json", body);
   }
 
+  @SuppressWarnings("deprecation") // The result is a run without an ID, as in earlier releases.
   private static Scope attemptOf(String task) {
     return UnitOfWork.NONE.identifiedBy("task", "charges", task).enter();
   }

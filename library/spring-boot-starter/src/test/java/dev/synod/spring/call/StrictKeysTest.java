@@ -19,10 +19,14 @@ import dev.synod.patterns.idempotency.Outcome;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.TaskState;
+import dev.synod.patterns.saga.CancelResult;
 import dev.synod.patterns.saga.Saga;
+import dev.synod.patterns.saga.SagaOperator;
+import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepAction;
+import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.Bytes;
@@ -33,6 +37,7 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.spring.call.Shop.Order;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,6 +52,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The keys of strict mode derive from the identity of a run, and not from a request's body. */
 @Timeout(120)
@@ -359,6 +365,96 @@ class StrictKeysTest {
       assertThat(shop.task().state()).isEqualTo(TaskState.COMPLETED);
       assertThat(sagas.find("17")).containsInstanceOf(SagaOutcome.Completed.class);
       assertThat(shop.provider.ledger()).hasSize(2);
+    }
+  }
+
+  @Test
+  void theLifetimeCountsFromAnEarlyStartOfADelayedTask() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE);
+      shop.add(
+          shop.queue((order, task) -> shop.bank.charge("5")).after(Duration.ofDays(30)),
+          "17",
+          Shop.ORDER);
+      shop.time.advance(Duration.ofDays(10));
+
+      assertThat(shop.retryAsOperator().note()).doesNotContain("may have expired");
+      shop.time.advance(Duration.ofDays(2));
+
+      assertThat(shop.retryAsOperator().note()).contains("may have expired");
+      assertThat(shop.provider.ledger()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aStepThatAMigrationRenamesKeepsItsKey() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      StepAction<Order> pay =
+          (order, key) -> {
+            shop.bank.charge("5");
+            return order;
+          };
+      shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE);
+      Saga<Order> start = Saga.of("checkout", Order.class).pivot("ship", (order, key) -> order);
+      assertThat(shop.run(shop.sagas(start.then("thank", pay))))
+          .isInstanceOf(SagaOutcome.Parked.class);
+      SagaOperator operator = SagaOperator.over(shop.store);
+      operator.retry(operator.find("saga/checkout/17").orElseThrow(), "ann");
+
+      Saga<Order> renamed =
+          start
+              .then("reward", pay)
+              .replacing(
+                  "ship!,thank+", Order.class, at -> new Saga.Position<>("reward", at.data()));
+
+      assertThat(
+              new Sagas<>(
+                      Leases.over(shop.store), SagaOptions.DEFAULT.onAnyStore(), renamed, List.of())
+                  .run("17", Shop.ORDER))
+          .isInstanceOf(SagaOutcome.Completed.class);
+      assertThat(shop.provider.ledger()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aSagaThatIsCanceledInABackoffMakesNoFurtherAttempt() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      AtomicReference<Sagas<Order>> sagas = new AtomicReference<>();
+      List<CancelResult> attempts = new CopyOnWriteArrayList<>();
+      StepAction<Order> canceledAndFailing =
+          (order, key) -> {
+            attempts.add(sagas.get().cancel("17"));
+            throw new IOException("lost response");
+          };
+      sagas.set(
+          shop.sagas(
+              Saga.of("checkout", Order.class)
+                  .step("charge", canceledAndFailing, (order, key) -> {})
+                  .withForwardRecovery(3)));
+
+      shop.run(sagas.get());
+
+      assertThat(attempts).containsExactly(CancelResult.CANCELED);
+    }
+  }
+
+  @Test
+  void aGuardDoesNotCommitAStepThatHasCaughtAnAmbiguousRequest() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      JdbcTemplate database = new JdbcTemplate(shop.database);
+      database.execute(StepGuard.DDL);
+      StepAction<Order> guarded =
+          (order, key) -> {
+            StepGuard.once(
+                shop.database::getConnection,
+                key,
+                connection -> chargeTwiceAndCatch(shop, new ArrayList<>()));
+            return order;
+          };
+
+      assertThat(shop.run(shop.sagas(Saga.of("checkout", Order.class).pivot("charge", guarded))))
+          .isInstanceOf(SagaOutcome.Parked.class);
+      assertThat(database.queryForList("select * from synod_step")).isEmpty();
     }
   }
 

@@ -11,6 +11,7 @@ import dev.synod.patterns.call.Calls;
 import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.call.UnavailableException;
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.queue.SurveyedTask;
 import dev.synod.patterns.queue.TaskState;
@@ -20,10 +21,17 @@ import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.task.TaskOperator;
 import dev.synod.patterns.task.TaskPostponedException;
 import dev.synod.patterns.task.TaskRejectedException;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.spring.call.Shop.Order;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
@@ -90,6 +98,56 @@ class UnknownOutcomeTest {
       BankClient bank = BankClient.of(provider, "bank.result-statuses=" + statuses);
 
       assertThat(outcomeOf(() -> bank.charge("5"))).isEqualTo("rejected 404");
+    }
+  }
+
+  @Test
+  void theConflictOfAHedgeIsNoRejection() throws IOException {
+    try (var provider = new PaymentProvider(Dialect.STRIPE, Instant::now)) {
+      provider.next(Behavior.SILENT);
+      BankClient bank = BankClient.of(provider, "bank.max-attempts=1", "outer.hedge-after=1ms");
+
+      String outcome =
+          bank.policies().to("outer").idempotent(() -> outcomeOf(() -> bank.charge("5")));
+
+      assertThat(outcome).isEqualTo("unknown");
+      assertThat(provider.ledger()).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theConflictOfAnAsynchronousRetryIsNoRejection(boolean isJudgedInAnotherThread)
+      throws IOException {
+    Scope mode = isJudgedInAnotherThread ? StrictMode.enable() : Scope.NONE;
+    try (mode;
+        var provider = new PaymentProvider(Dialect.STRIPE, Instant::now);
+        var client = HttpClient.newHttpClient()) {
+      provider.next(Behavior.SLOW);
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(provider.url()))
+              .header("Idempotency-Key", "17")
+              .POST(BodyPublishers.noBody())
+              .build();
+      Calls bank = BankClient.of(provider).policies().to("bank");
+
+      var outcome =
+          bank.async()
+              .keyed(
+                  new IdempotencyKey("17"),
+                  key ->
+                      client
+                          .sendAsync(request, BodyHandlers.discarding())
+                          .thenApplyAsync(response -> {
+                            if (response.statusCode() == 504) {
+                              throw new UncheckedIOException(new IOException("timeout"));
+                            } else if (isJudgedInAnotherThread) {
+                              throw new IllegalStateException("declined");
+                            }
+                            return response;
+                          }));
+
+      assertThatThrownBy(outcome::join).hasMessageContaining("does not show whether");
     }
   }
 

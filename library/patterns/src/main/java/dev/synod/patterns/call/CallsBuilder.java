@@ -47,7 +47,7 @@ public final class CallsBuilder {
   private @Nullable Admission admission;
   private @Nullable Duration keyLifetime;
   private List<Integer> resultStatuses = List.of(402);
-  private Consumer<Exception> responseCheck = failure -> {};
+  private Consumer<Object> responseCheck = outcome -> {};
 
   CallsBuilder(String service) {
     this.service = service;
@@ -229,11 +229,11 @@ public final class CallsBuilder {
   }
 
   /**
-   * Sets the check of each exception in a call with a key. The check passes the response that an
-   * exception may contain to {@link HttpCalls#requireResult}, and throws if that method does.
+   * Sets the check of each result and exception in a call with a key. The check passes the response
+   * that either may contain to {@link HttpCalls#requireResult}, and throws if that method does.
    */
   @Internal
-  public CallsBuilder checkResponsesWith(Consumer<Exception> check) {
+  public CallsBuilder checkResponsesWith(Consumer<Object> check) {
     responseCheck = check;
     return this;
   }

@@ -24,7 +24,7 @@ final class KeyPolicy {
 
   private final @Nullable Duration lifetime;
   private final List<Integer> resultStatuses;
-  private final Consumer<Exception> responseCheck;
+  private final Consumer<Object> responseCheck;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The latest keys whose calls have had no result, for retries that Synod does not make. */
@@ -39,13 +39,11 @@ final class KeyPolicy {
    * Creates a policy.
    *
    * @param lifetime null for the default
-   * @param responseCheck passes the response in a client's exception to {@link
+   * @param responseCheck passes the response in a client's result or exception to {@link
    *     HttpCalls#requireResult}
    */
   KeyPolicy(
-      @Nullable Duration lifetime,
-      List<Integer> resultStatuses,
-      Consumer<Exception> responseCheck) {
+      @Nullable Duration lifetime, List<Integer> resultStatuses, Consumer<Object> responseCheck) {
     this.lifetime = lifetime;
     this.resultStatuses = resultStatuses;
     this.responseCheck = responseCheck;
@@ -65,8 +63,8 @@ final class KeyPolicy {
     return resultStatuses.contains(status);
   }
 
-  void checkResponseIn(Exception failure) {
-    responseCheck.accept(failure);
+  void checkResponseIn(Object outcome) {
+    responseCheck.accept(outcome);
   }
 
   /** Counts a call with a key until the scope is closed. */

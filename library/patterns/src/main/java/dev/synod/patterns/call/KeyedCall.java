@@ -129,6 +129,14 @@ final class KeyedCall {
     }
   }
 
+  /** Throws if the calling thread is in an attempt of a call with a key. */
+  static void rejectRedirect(int status) throws UnavailableException {
+    if (CURRENT.get() != null) {
+      throw new UnavailableException(
+          "status " + status + " is a redirect, and not the request's result. Correct the URL");
+    }
+  }
+
   /**
    * Checks the failure of an asynchronous attempt, whose response another thread has judged without
    * knowing of earlier requests. Outside strict mode, programs keep getting their own exceptions.
@@ -198,6 +206,8 @@ final class KeyedCall {
       T result = attempt.run();
       if (result instanceof HttpResponse<?> response && !transmission.isChecked) {
         requireResultIn(response);
+      } else if (result != null && !transmission.isChecked) {
+        keys.checkResponseIn(result);
       }
       answered = true;
       return result;

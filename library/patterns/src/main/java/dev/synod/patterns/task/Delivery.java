@@ -147,7 +147,7 @@ record Delivery<T>(
     return switch (held.interruption()) {
       case NONE -> Optional.of(failed(held, failure));
       case TIMEOUT -> Optional.of(failed(held, timeout(failure)));
-      case SHUTDOWN -> Optional.of(postponed(held, Duration.ZERO));
+      case SHUTDOWN -> Optional.of(interruptedByShutdown(held, Duration.ZERO));
       case LEASE_LOST -> lost(held);
     };
   }
@@ -177,7 +177,16 @@ record Delivery<T>(
     return Optional.empty();
   }
 
-  Settlement postponed(HeldTask held, Duration delay) {
+  /** An application allows a single attempt because its handler must not be repeated. */
+  Settlement interruptedByShutdown(HeldTask held, Duration delay) {
+    return options.attempts() == 1
+        ? dead(
+            held.task().lease(),
+            "a shutdown interrupted the only attempt, which may have taken effect")
+        : postponed(held, delay);
+  }
+
+  private Settlement postponed(HeldTask held, Duration delay) {
     TaskLease lease = held.task().lease();
     runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), nanos(held)));
     KeyedRequests requests = held.requests;

@@ -153,7 +153,7 @@ final class Watchdog {
     // The process is about to exit, which is no crash. The delay gives it the time to do so.
     return Optional.of(
         stopping
-            ? delivery.postponed(held, options.lease())
+            ? delivery.interruptedByShutdown(held, options.lease())
             : delivery.failed(held, held.sample().asTimeout(cause(held))));
   }
 

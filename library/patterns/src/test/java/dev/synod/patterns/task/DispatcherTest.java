@@ -200,6 +200,19 @@ class DispatcherTest {
   }
 
   @Test
+  void aTaskWithOneAttemptThatOutlastsTheGracePeriodIsNotRepeated() {
+    world.host.run(() -> {
+      TaskQueues queues = world.process();
+      TaskOptions once = TaskOptions.DEFAULT.withAttempts(1);
+      add(world.mails(queues).handle(once, (mail, task) -> world.work(Duration.ofMinutes(5))), "a");
+      world.pass(1);
+      assertThat(queues.stop(Duration.ofSeconds(2))).isFalse();
+      assertThat(world.task("a").state()).isEqualTo(TaskState.DEAD);
+      assertThat(world.task("a").note()).contains("may have taken effect");
+    });
+  }
+
+  @Test
   void onlyAChangeThatTheNextPollWouldFindTooLateWakesTheWorker() {
     world.host.run(() -> {
       AtomicInteger polls = new AtomicInteger();

@@ -140,7 +140,7 @@ final class Dependency {
                 Objects.requireNonNullElse(endpoint.waitDuration(), service.waitDuration()))
             .retryBudget(service.retryBudget())
             .retryOnException(TransientFailures::include)
-            .checkResponsesWith(failure -> TransientFailures.requireResult(name, failure));
+            .checkResponsesWith(outcome -> TransientFailures.requireResult(name, outcome));
     if (keys != null) {
       calls.resultStatuses(keys.resultStatuses());
       Optional.ofNullable(keys.keyLifetime()).ifPresent(calls::keyLifetime);

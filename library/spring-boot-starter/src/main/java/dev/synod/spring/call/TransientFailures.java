@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedRuntimeException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClientResponseException;
 
@@ -48,16 +49,18 @@ final class TransientFailures {
   }
 
   /**
-   * Throws {@link CallFailedException} if an attempt with a key has failed with a client error that
+   * Throws {@link CallFailedException} if an attempt with a key has ended with a response that
    * leaves the outcome of its request unknown.
    */
-  static void requireResult(String service, Exception failure) {
+  static void requireResult(String service, Object outcome) {
     try {
       if (WITH_WEB) {
-        OfRestClient.requireResult(failure);
+        OfRestClient.requireResult(outcome);
       }
     } catch (UnavailableException unknown) {
-      unknown.initCause(failure);
+      if (outcome instanceof Exception failure) {
+        unknown.initCause(failure);
+      }
       throw new CallFailedException(service, Reason.FAILED, unknown);
     }
   }
@@ -127,8 +130,12 @@ final class TransientFailures {
           && !isPassedOn(response.getResponseHeaders());
     }
 
-    static void requireResult(Exception failure) throws UnavailableException {
-      if (failure instanceof RestClientResponseException response) {
+    static void requireResult(Object outcome) throws UnavailableException {
+      if (outcome instanceof ResponseEntity<?> response) {
+        HttpCalls.requireResult(
+            response.getStatusCode().value(),
+            name -> Optional.ofNullable(response.getHeaders().getFirst(name)));
+      } else if (outcome instanceof RestClientResponseException response) {
         Optional<HttpHeaders> headers = Optional.ofNullable(response.getResponseHeaders());
         HttpCalls.requireResult(
             response.getStatusCode().value(), name -> headers.map(all -> all.getFirst(name)));

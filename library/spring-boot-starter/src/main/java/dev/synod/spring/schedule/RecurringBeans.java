@@ -73,7 +73,8 @@ final class RecurringBeans implements SmartInitializingSingleton, BeanPostProces
         && examined != actual
         && methodsOf(actual).size() > methodsOf(examined).size()) {
       String loss =
-          "@Recurring in %s has no effect, because bean '%s' was not created at startup, and is declared as %s."
+          ("@Recurring in %s has no effect, because bean '%s' was not created at startup, and is"
+                  + " declared as %s.")
               .formatted(actual.getName(), name, examined.getName());
       String remedy = "Declare it with its class, or as a singleton with @Lazy(false)";
       if (StrictMode.isEnabled()) {

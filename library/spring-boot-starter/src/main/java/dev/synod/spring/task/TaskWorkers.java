@@ -176,7 +176,7 @@ public final class TaskWorkers implements SmartLifecycle, DisposableBean {
       if (!queues.stop(grace)) {
         LOG.warn(
             "Task handlers did not finish within spring.lifecycle.timeout-per-shutdown-phase and"
-                + " were interrupted. Their tasks will run again");
+                + " were interrupted. Their tasks will run again, unless they allow one attempt");
       }
     } catch (InterruptedException interrupt) {
       Thread.currentThread().interrupt();

@@ -62,8 +62,9 @@ final class PaymentProvider implements AutoCloseable {
 
     /** Like {@link #SLOW}, but there is no response, so the client times out. */
     SILENT,
-    /** These three are rejected before the provider looks up the key. */
+    /** These four are rejected before the provider looks up the key. */
     UNAVAILABLE,
+    MOVED,
     RATE_LIMITED,
     UNAUTHORIZED
   }
@@ -159,6 +160,7 @@ final class PaymentProvider implements AutoCloseable {
     boolean isKnown = first != null && clock.get().isBefore(first.received.plus(KEY_LIFETIME));
     return switch (behavior) {
       case UNAVAILABLE -> 503;
+      case MOVED -> 301;
       case RATE_LIMITED -> 429;
       case UNAUTHORIZED -> 401;
       case DUPLICATED -> {

@@ -109,7 +109,15 @@ class RecipesTest {
 
   @ParameterizedTest
   @EnumSource(
-      names = {"HEALTHY", "DECLINED", "LOST_RESPONSE", "SLOW", "RATE_LIMITED", "DUPLICATED"})
+      names = {
+        "HEALTHY",
+        "DECLINED",
+        "LOST_RESPONSE",
+        "SLOW",
+        "RATE_LIMITED",
+        "DUPLICATED",
+        "MOVED"
+      })
   void aChargeIsThePivot(Behavior behavior) throws Exception {
     shop.provider.next(behavior);
 

@@ -85,7 +85,7 @@ class SignaturesTest {
 
     assertThat(names(recorded))
         .contains(ROOT + "patterns/call/Calls")
-        .noneMatch(name -> name.contains("/work/"));
+        .noneMatch(name -> name.endsWith("StrictMode"));
     assertThat(Breaks.between(recorded, today)).isEmpty();
     assertThat(Breaks.between(today, recorded))
         .anyMatch(removed -> removed.contains("checkResponsesWith"))

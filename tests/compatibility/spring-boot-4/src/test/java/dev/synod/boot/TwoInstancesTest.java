@@ -137,7 +137,7 @@ class TwoInstancesTest {
     INSTANCES.add(instance(url));
   }
 
-  /** Only the address of the database differs from the generated file. */
+  /** Only the database, which does not flush its commits, differs from the generated file. */
   private static ConfigurableApplicationContext instance(String url) throws Exception {
     Object single = job("single", SINGLE);
     Object overlapping = job("overlapping", OVERLAPPING);
@@ -152,6 +152,7 @@ class TwoInstancesTest {
             "--spring.config.location=" + build.resolve("services/office/application.yaml").toUri(),
             "--spring.datasource.url=" + url,
             "--spring.datasource.username=postgres",
+            "--synod.durability.accept-data-loss=true",
             "--spring.data.jpa.repositories.enabled=false");
   }
 

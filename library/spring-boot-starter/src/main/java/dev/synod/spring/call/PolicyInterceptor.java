@@ -52,7 +52,6 @@ record PolicyInterceptor(
     String path = Objects.requireNonNullElse(request.getURI().getRawPath(), "");
     Target target = targets.apply(request.getMethod().name(), path.isEmpty() ? "/" : path);
     String name = request.getHeaders().getFirst(CallInterceptors.REQUEST_NAME);
-    request.getHeaders().remove(CallInterceptors.REQUEST_NAME);
     Optional<RequestKeys.Key> key =
         (target.addsKey() || name != null) && !hasKey(request)
             ? Optional.of(keys.of(request, name, body))
@@ -143,7 +142,14 @@ record PolicyInterceptor(
   /** The headers are copied, since an abandoned or hedged attempt may still be reading them. */
   private static HttpRequest withRemainingTime(HttpRequest request) {
     HttpHeaders headers = new HttpHeaders();
-    request.getHeaders().forEach(headers::addAll);
+    // HttpHeaders.remove has different signatures in Spring Framework 6 and 7.
+    request
+        .getHeaders()
+        .forEach((name, values) -> {
+          if (!name.equalsIgnoreCase(CallInterceptors.REQUEST_NAME)) {
+            headers.addAll(name, values);
+          }
+        });
     Deadlines.ofJvm()
         .remaining()
         .ifPresent(left -> headers.set(HttpCalls.TIMEOUT_HEADER, HttpCalls.writeTimeout(left)));

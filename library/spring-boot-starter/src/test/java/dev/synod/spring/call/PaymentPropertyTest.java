@@ -46,7 +46,6 @@ import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.Applications;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
-import dev.synod.spring.call.Shop.Order;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.testing.Cases;

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.framework.Scope;
-import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.Outcome;
@@ -30,7 +29,6 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
-import dev.synod.spring.call.Shop.Order;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;
@@ -213,7 +211,7 @@ class RecipesTest {
     for (Item item : items) {
       bank.post()
           .uri("/refunds")
-          .header(CallInterceptors.REQUEST_NAME, item.id())
+          .header("Synod-Request-Name", item.id())
           .body(item.cents())
           .retrieve()
           .toBodilessEntity();
@@ -365,7 +363,7 @@ class RecipesTest {
 
   @Test
   void anUnresolvedRequestIsReconciledWithTheProvider() throws Exception {
-    Idempotency idempotency = Idempotency.over(shop.store);
+    var idempotency = shop.idempotency();
     Callable<Outcome<String>> request =
         () ->
             idempotency.run(

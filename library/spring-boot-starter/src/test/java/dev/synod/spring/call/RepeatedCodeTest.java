@@ -12,7 +12,6 @@ import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
-import dev.synod.spring.call.Shop.Order;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import java.io.IOException;

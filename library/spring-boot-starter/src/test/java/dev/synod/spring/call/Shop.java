@@ -2,6 +2,7 @@ package dev.synod.spring.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.Saga;
@@ -31,8 +32,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A provider, its client, and queues and sagas whose time only the test advances. */
 final class Shop implements AutoCloseable {
-
-  record Order(String id) {}
 
   static final Order ORDER = new Order("17");
 
@@ -69,6 +68,10 @@ final class Shop implements AutoCloseable {
   TaskOperator.Case run(TaskHandler<Order> handler) throws SQLException {
     add(queue(handler), "17", ORDER);
     return afterAMinute();
+  }
+
+  Idempotency idempotency() {
+    return Idempotency.over(store);
   }
 
   TaskOperator.Case afterAMinute() {

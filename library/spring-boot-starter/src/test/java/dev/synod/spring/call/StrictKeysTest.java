@@ -36,7 +36,6 @@ import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Dialect;
-import dev.synod.spring.call.Shop.Order;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -24,7 +24,6 @@ import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
-import dev.synod.spring.call.Shop.Order;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -212,21 +212,24 @@ class RecurringTest {
   @Test
   @ExtendWith(OutputCaptureExtension.class)
   void aLazyBeanWhoseDeclaredTypeHidesTheAnnotationIsReported(CapturedOutput output) {
+    createHiddenAfterStartup();
+
+    assertThat(output).contains("RecurringTest$Hidden has no effect", "java.lang.Runnable");
+
+    Scope strict = StrictMode.enable();
+    try (strict) {
+      assertThatThrownBy(RecurringTest::createHiddenAfterStartup)
+          .hasMessageContaining("has no effect");
+    }
+  }
+
+  private static void createHiddenAfterStartup() {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     beans.registerBeanDefinition("job", new RootBeanDefinition(Runnable.class, Hidden::new));
     RecurringBeans recurring = new RecurringBeans(beans);
     beans.addBeanPostProcessor(recurring);
     recurring.afterSingletonsInstantiated();
     beans.getBean("job");
-
-    assertThat(output).contains("RecurringTest$Hidden has no effect", "java.lang.Runnable");
-
-    beans.destroySingletons();
-    recurring.afterSingletonsInstantiated();
-    Scope strict = StrictMode.enable();
-    try (strict) {
-      assertThatThrownBy(() -> beans.getBean("job")).hasMessageContaining("has no effect");
-    }
   }
 
   /** Many applications begin as a copy of Spring's PetClinic, and keep its package. */

@@ -182,16 +182,17 @@ final class KeyedCall {
 
   /** The key of a whole run cannot tell a second request from a retry of the first. */
   private KeyedRequests.Request addWithOwnKey(KeyedRequests attempt) {
-    String advice =
-        "Two requests have the key of the whole task or step, so the second was not sent."
-            + " Append a different suffix to the key of each. The first may have taken effect,"
-            + " and a suffix gives it a new key: make the code skip it before you retry, or"
-            + " finish the work by hand. Requests to '%s' %s";
     return attempt.addByKey(
         KeyDigest.of(List.of(policy.service(), target, key)),
         true,
         "",
-        () -> advice.formatted(policy.service(), target).strip());
+        () ->
+            ("Two requests have the key of the whole task or step, so the second was not sent."
+                 + " Append a different suffix to the key of each. The first may have taken effect,"
+                 + " and a suffix gives it a new key: make the code skip it before you retry, or"
+                 + " finish the work by hand. Requests to '%s' %s")
+                .formatted(policy.service(), target)
+                .strip());
   }
 
   /** Makes one attempt, in the thread that sends the request. */

@@ -406,11 +406,12 @@ class StrictKeysTest {
               .replacing(
                   "ship!,thank+", Order.class, at -> new Saga.Position<>("reward", at.data()));
 
-      assertThat(
-              new Sagas<>(
-                      Leases.over(shop.store), SagaOptions.DEFAULT.onAnyStore(), renamed, List.of())
-                  .run("17", Shop.ORDER))
-          .isInstanceOf(SagaOutcome.Completed.class);
+      var migrating =
+          new Sagas<>(
+              Leases.over(shop.store), SagaOptions.DEFAULT.onAnyStore(), renamed, List.of());
+
+      assertThat(migrating.await("17", Duration.ofMinutes(1)))
+          .containsInstanceOf(SagaOutcome.Completed.class);
       assertThat(shop.provider.ledger()).hasSize(1);
     }
   }

@@ -337,8 +337,8 @@ strict: |
   synod.strict: true
   {{#lossy}}
   # The starter cannot confirm that a failover of {{lossy}} keeps every commit, and would not start.
-  # This also permits locks and sagas there, which such a failover can break.
-  synod.durability.accept-data-loss: true
+  # Such a failover can lose a task or repeat a request. Locks and sagas still refuse to run there.
+  synod.durability.accept-lost-records: true
   {{/lossy}}
 
 production-kafka: |

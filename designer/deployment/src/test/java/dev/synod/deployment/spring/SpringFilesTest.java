@@ -103,6 +103,16 @@ class SpringFilesTest {
     return new Sample.Files(BuildFiles.of(design, Sample.REQUIREMENTS));
   }
 
+  @Test
+  void strictModeAcceptsLostRecordsOnlyWhereAFailoverCanLoseCommits() {
+    assertThat(files(design("patroni")).toString())
+        .contains("accept-lost-records: true")
+        .doesNotContain("accept-data-loss");
+    assertThat(files(design("patroni-synchronous")).toString())
+        .contains("synod.strict: true")
+        .doesNotContain("accept-lost-records");
+  }
+
   /** One design with every engine and with topics, so that any two may collide. */
   private static Sample.Files everything() {
     Design all =

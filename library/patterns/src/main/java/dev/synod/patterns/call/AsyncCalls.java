@@ -45,17 +45,7 @@ public final class AsyncCalls {
    */
   public <T extends @Nullable Object> CompletableFuture<T> keyed(
       IdempotencyKey key, Function<IdempotencyKey, ? extends CompletionStage<T>> attempt) {
-    return start(() ->
-        calls.keyed(
-            key,
-            same -> {
-              try {
-                return await(attempt.apply(same));
-              } catch (Exception failure) {
-                KeyedCall.requireNoDoubt(failure);
-                throw failure;
-              }
-            }));
+    return start(() -> calls.keyed(key, same -> await(attempt.apply(same))));
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.synod.patterns.call;
 
 import dev.synod.patterns.api.Internal;
-import dev.synod.patterns.work.StrictMode;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,13 +78,7 @@ public final class HttpCalls {
   @Internal
   public static void requireResult(int status, Function<String, Optional<String>> header)
       throws UnavailableException {
-    // Clients throw for no redirect, although only these two say that the request was processed.
-    boolean isRedirected = status >= 300 && status < 400 && status != 303 && status != 304;
-    if (isRedirected && StrictMode.isEnabled()) {
-      KeyedCall.rejectRedirect(status);
-    } else if (status >= 400 && status < 500) {
-      KeyedCall.requireResult(status, header);
-    }
+    KeyedCall.requireResult(status, header);
   }
 
   /**

@@ -3,6 +3,8 @@ package dev.synod.patterns.call;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.StrictMode;
+import dev.synod.patterns.work.UnsafeRequestException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +24,12 @@ final class KeyPolicy {
   private static final Duration USUAL_LIFETIME = Duration.ofDays(1);
 
   private static final int MAX_UNANSWERED = 1_000;
+  private static final System.Logger LOG = System.getLogger(Calls.class.getName());
 
   private final @Nullable Duration lifetime;
   private final List<Integer> resultStatuses;
   private final Consumer<Object> responseCheck;
+  private final AtomicBoolean assumptionsReported = new AtomicBoolean();
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The latest keys whose calls have had no result, for retries that Synod does not make. */
@@ -57,6 +62,25 @@ final class KeyPolicy {
     return run.isPresent() && (StrictMode.isEnabled() || run.get().id().isPresent())
         ? Optional.of(USUAL_LIFETIME)
         : Optional.empty();
+  }
+
+  /** Logs once what the keys of runs depend on, and no request or response can show. */
+  void reportAssumptions(String service) {
+    if (StrictMode.isEnabled() && !assumptionsReported.getAndSet(true)) {
+      LOG.log(
+          Level.INFO,
+          """
+          Requests to '%s' take effect once only under these conditions, which Synod cannot check:
+            - The service honors each idempotency key for %s (key-lifetime).
+            - The HTTP client follows no redirects, which can turn a POST into a successful GET.
+            - Code that skips finished requests in a retry gives each request its own name or key.
+            - A compensation repeats its action's request only with the unchanged step key.
+            - No client reuses the key of an idempotent request, even after its retention.\
+          """
+              .formatted(
+                  service,
+                  UnsafeRequestException.describe(lifetime == null ? USUAL_LIFETIME : lifetime)));
+    }
   }
 
   boolean isResult(int status) {

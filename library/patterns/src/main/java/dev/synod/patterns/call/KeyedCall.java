@@ -75,12 +75,17 @@ final class KeyedCall {
       }
     }
 
+    /** Outside strict mode, programs keep getting the exceptions of their clients. */
     void requireNoDoubt(Exception failure) {
       keys.checkResponseIn(failure);
-      if (!isChecked && isInDoubt(followsArrival, 0)) {
+      if (!isChecked
+          && StrictMode.isEnabled()
+          && mayPassForRefusal(failure)
+          && isInDoubt(followsArrival, 0)) {
         throw unknown(
             ("%s does not show whether an earlier request with the key %s has taken effect."
-                    + " Return the HttpResponse from the attempt, and judge its status afterward")
+                    + " Pass the response's status to HttpCalls.requireAvailable in the attempt's"
+                    + " thread, or return the HttpResponse and judge it after the call")
                 .formatted(failure.getClass().getName(), key),
             failure);
       }
@@ -88,6 +93,14 @@ final class KeyedCall {
 
     void requireResult(int status, Function<String, Optional<String>> header)
         throws UnavailableException {
+      // Clients throw for no redirect, although only these two say that the request was processed.
+      if (status / 100 == 3 && status != 303 && status != 304 && StrictMode.isEnabled()) {
+        throw new UnavailableException(
+            "status " + status + " is a redirect, and not the request's result. Correct the URL");
+      }
+      if (status / 100 != 4) {
+        return;
+      }
       isChecked = true;
       if (header.apply(HttpCalls.RESULT_NOT_KEPT_HEADER).isPresent()) {
         throw new UnavailableException(
@@ -117,10 +130,10 @@ final class KeyedCall {
     this.beganNanos = policy.deadlines().host().nanoTime();
     this.earlierCall = requests.flatMap(attempt -> attempt.firstArrival(key));
     this.wasUnanswered = keys.isUnanswered(key);
-    this.isInherited = run.filter(it -> it.inheritsKey(key)).isPresent();
+    this.isInherited = run.filter(it -> it.mayInheritKey(key)).isPresent();
   }
 
-  /** Checks a client error, if the calling thread is in an attempt of a call with a key. */
+  /** Checks a response, if the calling thread is in an attempt of a call with a key. */
   static void requireResult(int status, Function<String, Optional<String>> header)
       throws UnavailableException {
     Transmission current = CURRENT.get();
@@ -129,29 +142,13 @@ final class KeyedCall {
     }
   }
 
-  /** Throws if the calling thread is in an attempt of a call with a key. */
-  static void rejectRedirect(int status) throws UnavailableException {
-    if (CURRENT.get() != null) {
-      throw new UnavailableException(
-          "status " + status + " is a redirect, and not the request's result. Correct the URL");
-    }
-  }
-
-  /**
-   * Checks the failure of an asynchronous attempt, whose response another thread has judged without
-   * knowing of earlier requests. Outside strict mode, programs keep getting their own exceptions.
-   */
-  static void requireNoDoubt(Exception failure) {
-    Transmission current = CURRENT.get();
-    if (current != null && StrictMode.isEnabled() && mayPassForRefusal(failure)) {
-      current.requireNoDoubt(failure);
-    }
-  }
-
   /** Runs the attempts, each of which passes through {@link #transmit}. */
   <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempts) throws X {
     requests.ifPresent(KeyedRequests::requireNotStopped);
     requireUnexpired(false);
+    if (requests.filter(KeyedRequests::isStored).isPresent()) {
+      keys.reportAssumptions(policy.service());
+    }
     Optional<KeyedRequests.Request> own =
         requests.filter(it -> it.run().isOwnKey(key)).map(this::addWithOwnKey);
     Scope running = keys.countAsRunning(key);
@@ -216,9 +213,12 @@ final class KeyedCall {
       if (provesNotSent(failure)) {
         transmission.recordNoEffect();
       }
-      keys.checkResponseIn(failure);
+      transmission.requireNoDoubt(failure);
       throw failure;
     } finally {
+      if (enclosing != null && transmission.isChecked) {
+        enclosing.isChecked = true; // An interceptor has judged the response for the wrapped call.
+      }
       CURRENT.set(enclosing);
     }
   }
@@ -240,6 +240,7 @@ final class KeyedCall {
                 || cause instanceof TimeoutException
                 || cause instanceof InterruptedException
                 || cause instanceof DeadlineExceededException
+                || cause instanceof CallRefusedException
                 || cause instanceof UnsafeRequestException);
   }
 
@@ -291,8 +292,7 @@ final class KeyedCall {
         (followsArrival || earlierCall.isPresent())
             && Duration.ofNanos(sentNanosAgo).compareTo(safe) > 0;
     boolean inEarlierAttempt =
-        run.filter(it ->
-                it.hasAttemptOlderThan(safe) || (isInherited && it.hasInheritedKeyOlderThan(safe)))
+        run.filter(it -> it.hasAttemptOlderThan(safe) || it.hasInheritedKeyOlderThan(key, safe))
             .isPresent();
     if (inThisAttempt || inEarlierAttempt) {
       var expired = UnsafeRequestException.expired(policy.service(), key, lifetime);

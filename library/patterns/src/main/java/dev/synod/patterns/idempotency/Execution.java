@@ -61,6 +61,9 @@ final class Execution<T> {
 
   private Rerun rerun = Rerun.WITH_CONTENT_KEYS;
 
+  /** Whether an earlier attempt has released the key, which erased its record. */
+  private boolean wasReleased;
+
   Execution(
       Idempotency idempotency,
       IdempotencyScope scope,
@@ -174,6 +177,7 @@ final class Execution<T> {
 
   /** Prepares to replace an entry. An unfinished attempt passes on its keys and its start. */
   private void follow(Optional<Entry> replaced) {
+    wasReleased = replaced.filter(Entry::released).isPresent();
     unfinished =
         replaced
             .filter(entry -> !entry.released() && isKept(entry))
@@ -191,7 +195,7 @@ final class Execution<T> {
 
   private Run currentRun() {
     EarlierAttempts withoutRecord =
-        idempotency.isJoined() ? EarlierAttempts.UNRECORDED : EarlierAttempts.NONE;
+        idempotency.isJoined() || wasReleased ? EarlierAttempts.UNRECORDED : EarlierAttempts.NONE;
     return new RequestRun(
         storeKey,
         hasRunKeys() ? Optional.of(idempotency.storeId()) : Optional.empty(),

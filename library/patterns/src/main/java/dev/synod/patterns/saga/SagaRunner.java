@@ -19,6 +19,8 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.StrictMode;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -327,6 +329,15 @@ final class SagaRunner<T> {
       return Optional.empty();
     }
     next = crashes.counted(next);
+    if (found.run().since().isEmpty() && StrictMode.isEnabled() && timeOfDay().isPresent()) {
+      System.getLogger(Sagas.class.getName())
+          .log(
+              Level.WARNING,
+              ("'%s' was stored without the start time of step '%s', so the age of its idempotency"
+                      + " keys is unknown. If the step began more than a key lifetime ago, check"
+                      + " the provider for a duplicate.")
+                  .formatted(entry.key(), found.step()));
+    }
     if (next.phase() != found.phase() || next.run().since().isEmpty()) {
       next = next.startingAt(timeOfDay()); // Earlier releases have stored no time.
     }

@@ -36,9 +36,13 @@ public final class UnsafeRequestException extends IllegalArgumentException {
                 + " effect, finish the work by hand, and cancel the task, skip the step or"
                 + " complete the request. If it has not, retry: all requests are then sent again,"
                 + " and the service treats them as new.")
-            .formatted(
-                EXPIRED, key, service, lifetime.toString().substring(2).toLowerCase(Locale.ROOT)),
+            .formatted(EXPIRED, key, service, describe(lifetime)),
         null);
+  }
+
+  /** Returns a key lifetime as it is written in a property, such as {@code 24h}. */
+  public static String describe(Duration lifetime) {
+    return lifetime.toString().substring(2).toLowerCase(Locale.ROOT);
   }
 
   /** Returns the key that two requests would have had, or empty if a key has expired. */

@@ -3,6 +3,7 @@ package dev.synod.patterns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.queue.ClaimedTask;
 import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.Lane;
@@ -17,6 +18,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.queue.TaskSurvey;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.StrictMode;
 import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +28,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /**
  * The upgrade of the task tables of commit 43871858. At first, {@link #store} has only those
@@ -118,6 +122,18 @@ public interface TaskUpgradeContract extends TaskStoreUnderTest {
     assertThat(survey.loads()).containsKey("upgraded");
     assertThat(survey.examine(List.of("upgraded"), 1).getFirst().running().count()).isOne();
     assertThat(survey.find(listing.queues(), "a")).hasSize(1);
+  }
+
+  @Test
+  @ResourceLock(Resources.GLOBAL)
+  default void strictModeRejectsAUserWhoWouldIgnorePauses() throws Exception {
+    upgrade();
+    Scope strict = StrictMode.enable();
+    try (strict) {
+      assertThatThrownBy(() -> withEarlierPrivileges().pauses())
+          .hasMessageContaining("afterMigrate__synod_tasks_grants.sql");
+      assertThat(store().pauses()).isEmpty();
+    }
   }
 
   @Test

@@ -73,7 +73,7 @@ record PolicyInterceptor(
     }
   }
 
-  private static ClientHttpResponse call(
+  private ClientHttpResponse call(
       Target target, HttpRequest request, Attempt<ClientHttpResponse, IOException> attempt)
       throws IOException {
     Calls calls = target.overHttp();
@@ -83,15 +83,15 @@ record PolicyInterceptor(
       return calls.withKey(
           key, request.getMethod() + " " + request.getURI().getRawPath(), retries, attempt);
     }
-    if (!retries) {
-      return calls.once(attempt);
-    }
     boolean idempotent =
         key != null
             || Objects.requireNonNullElse(
                 target.idempotent(),
                 isSafe(request) || OTHER_IDEMPOTENT_METHODS.contains(request.getMethod().name()));
-    return idempotent ? calls.idempotent(attempt) : calls.once(attempt);
+    if (!idempotent) {
+      keys.explainMissingKey(request);
+    }
+    return idempotent && retries ? calls.idempotent(attempt) : calls.once(attempt);
   }
 
   /** Returns whether a request only reads, so that no outcome of it can be in doubt. */

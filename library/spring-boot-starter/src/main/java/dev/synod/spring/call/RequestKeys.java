@@ -36,6 +36,7 @@ final class RequestKeys {
   private final AtomicBoolean equalReported = new AtomicBoolean();
   private final AtomicBoolean randomExplained = new AtomicBoolean();
   private final AtomicBoolean unrecordedExplained = new AtomicBoolean();
+  private final AtomicBoolean unkeyedExplained = new AtomicBoolean();
 
   /**
    * A key for one request.
@@ -73,6 +74,21 @@ final class RequestKeys {
         : ofIdentity(attempt, run.get(), request, name, content);
   }
 
+  /** Logs once that a run sends a request which its next attempt would send again. */
+  void explainMissingKey(HttpRequest request) {
+    if (StrictMode.isEnabled()
+        && UnitOfWork.current().requests().filter(KeyedRequests::isStored).isPresent()
+        && !unkeyedExplained.getAndSet(true)) {
+      LOG.info(
+          "A {} request to '{}' has no Idempotency-Key, so it takes effect again if its task, saga"
+              + " step or @Idempotent method is retried. If the service supports keys, set"
+              + " synod.calls.{}.idempotency-key=true. Otherwise, use a task with attempts=1.",
+          request.getMethod(),
+          service,
+          service);
+    }
+  }
+
   private static Key randomKey() {
     return new Key(UUID.randomUUID().toString(), () -> {});
   }
@@ -91,9 +107,10 @@ final class RequestKeys {
     if (run.earlierAttempts() == EarlierAttempts.UNRECORDED
         && !unrecordedExplained.getAndSet(true)) {
       LOG.warn(
-          "A transactional @Idempotent method calls '{}'. A rollback leaves no record of that call,"
-              + " so Synod cannot check the key's lifetime, and a much later retry can take effect"
-              + " again. To prevent that, add a task that makes the call.",
+          "An @Idempotent method calls '{}', and is transactional or has released its key. That"
+              + " leaves no record of an earlier call, so Synod cannot check the key's lifetime,"
+              + " and a much later retry can take effect again. To prevent that, add a task that"
+              + " makes the call.",
           service);
     }
     var added = attempt.addByKey(key, name != null, content, () -> advice(target, name));

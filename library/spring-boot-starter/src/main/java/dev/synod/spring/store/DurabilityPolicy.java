@@ -108,8 +108,11 @@ public final class DurabilityPolicy implements BeanPostProcessor, DisposableBean
     if (Boolean.FALSE.equals(override()) && acceptance().isEmpty()) {
       throw refusal(risk + " " + PROPERTY + "=false forbids this.");
     }
-    if (StrictMode.isEnabled() && !isInMemory && acceptance().isEmpty()) {
-      throw refusal(risk + " " + StrictMode.PROPERTY + "=true forbids this.");
+    boolean acceptsLostRecords = beans.getBean(DurabilityProperties.class).acceptLostRecords();
+    if (StrictMode.isEnabled() && !isInMemory && !acceptsLostRecords && acceptance().isEmpty()) {
+      throw refusal(
+          "%s %s=true forbids this, unless %s.accept-lost-records=true."
+              .formatted(risk, StrictMode.PROPERTY, DurabilityProperties.PREFIX));
     }
     if (warnings.add(risk)) {
       String advice = "In production, correct the settings, or set " + PROPERTY + "=true.";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.Applications;
 import dev.synod.testing.Integration;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +171,17 @@ class ReleasedInstanceTest {
 
       assertThat(on("released", kind, first)).isEqualTo("done");
       assertThat(keys).hasSize(6).containsOnly(keys.getFirst());
+    }
+  }
+
+  @Test
+  void strictModeReportsThatTheKeysOfAReleasedSagaHaveAnUnknownAge() throws Exception {
+    on("released", "saga", "17");
+    try (var log = LibraryLog.of(Sagas.class)) {
+      on("strict", "saga", "17");
+      on("strict", "saga", "17");
+
+      assertThat(log.text()).containsOnlyOnce("the age of its idempotency keys is unknown");
     }
   }
 

@@ -114,6 +114,29 @@ class RepeatedCodeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void inStrictModeNamesMakeEqualRequestsOfRepeatedCodeTakeEffectOnce(boolean skipsFinished)
+      throws Exception {
+    Scope strict = StrictMode.enable();
+    try (strict;
+        var shop = new Shop(Dialect.STRIPE)) {
+      shop.provider.next(Behavior.HEALTHY, Behavior.LOST_RESPONSE);
+
+      shop.bank
+          .policies()
+          .to("outer")
+          .idempotent(() -> {
+            for (int item = skipsFinished ? runs.get() : 0; item < 2; runs.set(++item)) {
+              shop.bank.charge("item " + item, "5");
+            }
+            return true;
+          });
+
+      assertThat(shop.provider.ledger()).hasSize(2);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void aHedgeOvertakesAnAttemptThatHasCharged(boolean strict) throws Exception {
     Scope mode = strict ? StrictMode.enable() : Scope.NONE;
     try (mode;

@@ -5,7 +5,10 @@ import static dev.synod.spring.call.PaymentProvider.Behavior.LOST_RESPONSE;
 import static dev.synod.spring.call.PaymentProvider.Behavior.UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.synod.patterns.call.Calls;
+import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.idempotency.ActionResult;
 import dev.synod.patterns.idempotency.FailureClassifier;
@@ -27,6 +30,7 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepAction;
 import dev.synod.patterns.saga.StepGuard;
+import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.Bytes;
@@ -41,16 +45,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The keys of strict mode derive from the identity of a run, and not from a request's body. */
@@ -251,6 +261,112 @@ class StrictKeysTest {
   }
 
   @Test
+  void aSuffixSendsTheSecondRequestOfADeadLetter() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      List<String> paid = new CopyOnWriteArrayList<>();
+      AtomicBoolean isCorrected = new AtomicBoolean();
+      shop.run((order, attempt) -> {
+        while (paid.size() < 2) {
+          shop.bank.chargeWithKey(
+              attempt.uniqueKey() + (isCorrected.get() ? paid.size() : ""), "5");
+          paid.add("item");
+        }
+      });
+      isCorrected.set(true);
+
+      assertThat(shop.retryAsOperator().state()).isEqualTo(TaskState.COMPLETED);
+      assertThat(shop.provider.ledger()).hasSize(2);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theExceptionOfAnSdkEndsTheDoubtOnlyWithItsStatus(boolean passesStatus) {
+    Calls bank = Calls.to("bank").waitDuration(Duration.ZERO).build();
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+
+    assertThatThrownBy(() ->
+            bank.keyed(
+                KEY,
+                key -> {
+                  if (isFirst.getAndSet(false)) {
+                    throw new IOException("the response was lost");
+                  }
+                  if (passesStatus) {
+                    HttpCalls.requireAvailable(402, header -> Optional.empty());
+                  }
+                  throw new IllegalStateException("declined");
+                }))
+        .hasMessageContaining(passesStatus ? "declined" : "HttpCalls.requireAvailable");
+  }
+
+  @Test
+  void aRequestThatHasReleasedItsKeyStaysInDoubtOnAnotherInstance() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      var releasing =
+          new Idempotency(
+              Leases.over(shop.store),
+              IdempotencyOptions.DEFAULT,
+              failure ->
+                  failure instanceof CallFailedException
+                      ? FailureClassifier.Meaning.RETRYABLE
+                      : FailureClassifier.Meaning.DEFINITE);
+      BankClient other = BankClient.of(shop.provider, "bank.max-attempts=1");
+      shop.provider.next(LOST_RESPONSE, PaymentProvider.Behavior.UNAUTHORIZED);
+
+      assertThat(request(releasing, () -> shop.bank.charge("5"))).isInstanceOf(Outcome.Retry.class);
+      assertThat(request(releasing, () -> other.charge("5"))).isInstanceOf(Outcome.Retry.class);
+      assertThat(request(releasing, () -> other.charge("5"))).isInstanceOf(Outcome.Completed.class);
+      assertThat(shop.provider.ledger()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aCompensationDoubtsAKeyWithASuffix() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      BankClient other = BankClient.of(shop.provider, "bank.max-attempts=1");
+      shop.provider.next(PaymentProvider.Behavior.HEALTHY, PaymentProvider.Behavior.UNAUTHORIZED);
+      List<Throwable> failures = new CopyOnWriteArrayList<>();
+      Saga<Order> saga =
+          Saga.of("checkout", Order.class)
+              .step(
+                  "charge",
+                  (order, key) -> {
+                    shop.bank.chargeWithKey(key + "/hat", "5");
+                    return order;
+                  },
+                  (order, key) ->
+                      failures.add(catchThrowable(() -> other.chargeWithKey(key + "/hat", "5"))))
+              .pivot(
+                  "ship",
+                  (order, key) -> {
+                    throw new StepRefusedException("no address");
+                  });
+
+      shop.run(shop.sagas(saga));
+
+      assertThat(failures).singleElement().isInstanceOf(CallFailedException.class);
+    }
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void theLogSaysOnceWhatIsNotChecked(CapturedOutput log) throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.idempotency-key=false");
+        var calls = LibraryLog.of(Calls.class)) {
+      shop.run((order, attempt) -> {
+        for (String item : List.of("hat", "scarf")) {
+          shop.bank.charge("5");
+          shop.bank.charge(item, "5");
+        }
+      });
+
+      assertThat(calls.text()).containsOnlyOnce("honors each idempotency key for 24h");
+      assertThat(log.getAll()).containsOnlyOnce("A POST request to 'bank' has no Idempotency-Key");
+    }
+  }
+
+  @Test
   void aTaskCanPollOnePath() throws Exception {
     try (var shop = new Shop(Dialect.IETF_DRAFT)) {
       shop.run((order, task) -> {
@@ -413,6 +529,57 @@ class StrictKeysTest {
       assertThat(migrating.await("17", Duration.ofMinutes(1)))
           .containsInstanceOf(SagaOutcome.Completed.class);
       assertThat(shop.provider.ledger()).hasSize(1);
+    }
+  }
+
+  @Test
+  void parallelStepsAreRenamedInOneMigrationEach() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      AtomicBoolean fails = new AtomicBoolean(true);
+      StepAction<Order> pay =
+          (order, key) -> {
+            shop.bank.charge("5");
+            if (fails.get()) {
+              throw new IOException("the result was not stored");
+            }
+            return order;
+          };
+      BiFunction<String, String, Saga<Order>> named =
+          (first, second) ->
+              Saga.of("checkout", Order.class)
+                  .pivot("ship", (order, key) -> order)
+                  .parallel(group -> group.then(first, pay).then(second, pay));
+      assertThat(shop.run(shop.sagas(named.apply("a", "b"))))
+          .isInstanceOf(SagaOutcome.Parked.class);
+      SagaOperator operator = SagaOperator.over(shop.store);
+      BiFunction<String, Saga<Order>, Sagas<Order>> migrating =
+          (old, next) ->
+              new Sagas<>(
+                  Leases.over(shop.store),
+                  SagaOptions.DEFAULT.onAnyStore().withAttempts(1),
+                  next.replacing(old, Order.class, at -> new Saga.Position<>("x", at.data())),
+                  List.of());
+      operator.retry(operator.find("saga/checkout/17").orElseThrow(), "ann");
+
+      assertThatThrownBy(() ->
+              migrating
+                  .apply("ship!,a&b+", named.apply("x", "y"))
+                  .await("17", Duration.ofMinutes(1)))
+          .hasStackTraceContaining("rename one parallel step in each migration");
+      assertThat(
+              migrating
+                  .apply("ship!,a&b+", named.apply("x", "b"))
+                  .await("17", Duration.ofMinutes(1)))
+          .containsInstanceOf(SagaOutcome.Parked.class);
+      fails.set(false);
+      operator.retry(operator.find("saga/checkout/17").orElseThrow(), "ann");
+
+      assertThat(
+              migrating
+                  .apply("ship!,x&b+", named.apply("x", "y"))
+                  .await("17", Duration.ofMinutes(1)))
+          .containsInstanceOf(SagaOutcome.Completed.class);
+      assertThat(shop.provider.ledger()).hasSize(2);
     }
   }
 

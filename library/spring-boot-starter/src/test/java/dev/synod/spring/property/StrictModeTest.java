@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.schedule.Missed;
 import dev.synod.patterns.schedule.RunPeriod;
 import dev.synod.patterns.task.TaskQueues;
@@ -18,6 +19,7 @@ import dev.synod.spring.schedule.Recurring;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.testing.Integration;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -148,6 +150,14 @@ class StrictModeTest {
     unforced
         .withPropertyValues("synod.durability.accept-data-loss=true")
         .run(it -> assertThat(it).hasNotFailed());
+    unforced
+        .withPropertyValues("synod.durability.accept-lost-records=true")
+        .run(it -> {
+          assertThat(it).hasNotFailed();
+          assertThatThrownBy(
+                  () -> it.getBean(DistributedLock.class).tryAcquire("a", Duration.ofMinutes(1)))
+              .hasStackTraceContaining("Two clients could then hold a lock");
+        });
   }
 
   @ParameterizedTest

@@ -146,6 +146,18 @@ public final class Enclosure {
                   String.join(", ", missing),
                   missing.stream().map(TOOLS::get).distinct().collect(Collectors.joining(" "))));
     }
+    requireNamespaces(ShellCommand.of("unshare", "--mount", "--net", "true"));
+  }
+
+  /** The root user of a container is usually not allowed to create them. */
+  static void requireNamespaces(ShellCommand trial) {
+    Machine.Typed result = trial.run(LIMIT);
+    if (!result.succeeded()) {
+      throw new MachineException(
+          ("rehearsals need namespaces, which this system refuses (%s). Run the command in a"
+                  + " Linux VM instead of a container")
+              .formatted(result.output().strip()));
+    }
   }
 
   static void requireLinuxRoot(String system, Supplier<String> userId) {

@@ -57,6 +57,11 @@ class TidyTest {
   }
 
   @Test
+  void everyProgramThatATestRequiresIsInstalled() {
+    assertThat(RequiredTools.notInstalled(tree)).isEmpty();
+  }
+
+  @Test
   void everyLinkLeadsSomewhere() {
     assertThat(TreeChecks.deadLinks(tree)).isEmpty();
   }

@@ -50,6 +50,12 @@ class SharedDataTest {
   }
 
   @Test
+  void aSampleStandsInForAbsentData() {
+    assertThat(SharedData.find("data/only-a-sample.txt")).hasContent("sample");
+    assertThat(SharedData.isComplete("data/only-a-sample.txt")).isFalse();
+  }
+
+  @Test
   void aTestWhoseDataAreAbsentEndsAsSkipped() {
     assertThatThrownBy(() -> SharedData.find("data/no-such-file"))
         .isInstanceOf(TestAbortedException.class)

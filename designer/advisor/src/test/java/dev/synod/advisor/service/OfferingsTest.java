@@ -219,10 +219,16 @@ class OfferingsTest {
         InstanceClass.all().stream()
             .filter(each -> each.type().name().matches("(db|cache)\\..*"))
             .toList();
+    boolean complete = SharedData.isComplete("data/aws-offerings.tsv");
+    List<CloudRegion> regions =
+        Clouds.regions(Cloud.AWS).stream()
+            .filter(region -> complete || region.id().matches("af-south-1|ap-east-2|us-east-1"))
+            .toList();
 
+    assertThat(regions).hasSizeGreaterThanOrEqualTo(3);
     assertThat(classes).hasSizeGreaterThan(150);
     for (InstanceClass each : classes) {
-      for (CloudRegion region : Clouds.regions(Cloud.AWS)) {
+      for (CloudRegion region : regions) {
         String key = String.join(" ", each.service(), region.id(), each.type().name());
         String price = recorded.get(key);
         assertThat(each.mayBeOfferedIn(region.id())).as(key).isEqualTo(price != null);

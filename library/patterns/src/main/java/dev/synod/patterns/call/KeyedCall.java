@@ -40,6 +40,7 @@ final class KeyedCall {
 
   private static final int CONFLICT = 409;
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int SERVER_ERROR = 500;
   private static final int MAX_CAUSES = 10;
 
   private static final ThreadLocal<@Nullable Transmission> CURRENT = new ThreadLocal<>();
@@ -60,23 +61,75 @@ final class KeyedCall {
 
   private volatile boolean answered;
 
-  /** One attempt of the call. */
-  private final class Transmission {
-    final boolean followsArrival = arrivals.getAndIncrement() > 0 || followsEarlierCall();
-    final Scope counted = requests.map(KeyedRequests::countAsArrived).orElse(Scope.NONE);
-    boolean hadNoEffect;
-    boolean isChecked;
+  /** The attempt of a call that wraps this one, as a call policy wraps an interceptor. */
+  private final @Nullable Transmission enclosing = CURRENT.get();
 
-    void recordNoEffect() {
-      if (!hadNoEffect) {
-        hadNoEffect = true;
-        arrivals.decrementAndGet();
-        counted.close();
+  /** One attempt of the call. It can send several requests, as after renewing a token. */
+  private final class Transmission {
+    final Scope counted = requests.map(KeyedRequests::countAsArrived).orElse(Scope.NONE);
+    boolean followsArrival = arrivals.getAndIncrement() > 0 || followsEarlierCall();
+    boolean hasSentAgain;
+
+    /** The status of the latest response, or zero if the attempt has passed none to Synod. */
+    int status;
+
+    /** Whether the latest response shows that its request has had no effect. */
+    boolean isRejected;
+
+    /** Whether this attempt, or a call in it, has passed a response to Synod. */
+    volatile boolean isChecked;
+
+    void requireResult(int latest, Function<String, Optional<String>> header)
+        throws UnavailableException {
+      hasSentAgain |= status >= SERVER_ERROR && latest != status;
+      followsArrival |= hasSentAgain;
+      status = latest;
+      isChecked = true;
+      isRejected = status == TOO_MANY_REQUESTS;
+      // Clients throw for no redirect, although only these two say that the request was processed.
+      if (status / 100 == 3 && status != 303 && status != 304 && StrictMode.isEnabled()) {
+        throw new UnavailableException(
+            "status " + status + " is a redirect, and not the request's result. Correct the URL");
       }
+      if (status / 100 != 4) {
+        return;
+      }
+      if (header.apply(HttpCalls.RESULT_NOT_KEPT_HEADER).isPresent()) {
+        throw new UnavailableException(
+            "status %d: the request with the key %s has taken effect, but its result was not kept"
+                .formatted(status, key));
+      }
+      boolean isResult =
+          keys.isResult(status)
+              || header.apply(REPLAYED).filter("true"::equalsIgnoreCase).isPresent();
+      boolean isBusy = status == CONFLICT && header.apply("Retry-After").isPresent() && !isResult;
+      if (isBusy || (!isResult && isInDoubt(followsArrival, status))) {
+        throw new UnavailableException(unknownOutcome(status), HttpCalls.retryAfter(header));
+      }
+      isRejected = true;
     }
 
-    /** Outside strict mode, programs keep getting the exceptions of their clients. */
-    void requireNoDoubt(Exception failure) {
+    /** Checks what the attempt has returned. Programs outside strict mode get server errors. */
+    void returned(@Nullable Object result) {
+      if (result instanceof HttpResponse<?> response) {
+        requireResultIn(response);
+      } else if (result != null) {
+        keys.checkResponseIn(result);
+      }
+      if ((status == TOO_MANY_REQUESTS || status >= SERVER_ERROR) && StrictMode.isEnabled()) {
+        throw new UncheckedIOException(new UnavailableException("status " + status));
+      }
+      answered = true;
+    }
+
+    /** Checks a failure. Programs outside strict mode keep getting their clients' exceptions. */
+    void failed(Exception failure) {
+      if (provesNotSent(failure)) {
+        isRejected = status < SERVER_ERROR;
+        status = 0;
+      } else if (causesOf(failure).anyMatch(KeyedCall::isLostResponse)) {
+        isRejected = false;
+      }
       keys.checkResponseIn(failure);
       if (!isChecked
           && StrictMode.isEnabled()
@@ -91,34 +144,17 @@ final class KeyedCall {
       }
     }
 
-    void requireResult(int status, Function<String, Optional<String>> header)
-        throws UnavailableException {
-      // Clients throw for no redirect, although only these two say that the request was processed.
-      if (status / 100 == 3 && status != 303 && status != 304 && StrictMode.isEnabled()) {
-        throw new UnavailableException(
-            "status " + status + " is a redirect, and not the request's result. Correct the URL");
+    void end() {
+      if (isRejected && status != 0 && status != TOO_MANY_REQUESTS) {
+        answered = true;
       }
-      if (status / 100 != 4) {
-        return;
+      if (isRejected && !hasSentAgain) {
+        arrivals.decrementAndGet();
+        counted.close();
       }
-      isChecked = true;
-      if (header.apply(HttpCalls.RESULT_NOT_KEPT_HEADER).isPresent()) {
-        throw new UnavailableException(
-            "status %d: the request with the key %s has taken effect, but its result was not kept"
-                .formatted(status, key));
+      if (enclosing != null && isChecked) {
+        enclosing.isChecked = true;
       }
-      boolean isResult =
-          keys.isResult(status)
-              || header.apply(REPLAYED).filter("true"::equalsIgnoreCase).isPresent();
-      boolean isBusy = status == CONFLICT && header.apply("Retry-After").isPresent() && !isResult;
-      if (status == TOO_MANY_REQUESTS) {
-        recordNoEffect();
-      }
-      if (isBusy || (!isResult && isInDoubt(followsArrival, status))) {
-        throw new UnavailableException(unknownOutcome(status), HttpCalls.retryAfter(header));
-      }
-      answered = status != TOO_MANY_REQUESTS;
-      recordNoEffect();
     }
   }
 
@@ -130,7 +166,7 @@ final class KeyedCall {
     this.beganNanos = policy.deadlines().host().nanoTime();
     this.earlierCall = requests.flatMap(attempt -> attempt.firstArrival(key));
     this.wasUnanswered = keys.isUnanswered(key);
-    this.isInherited = run.filter(it -> it.mayInheritKey(key)).isPresent();
+    this.isInherited = run.filter(it -> it.inheritsKey(key)).isPresent();
   }
 
   /** Checks a response, if the calling thread is in an attempt of a call with a key. */
@@ -197,29 +233,19 @@ final class KeyedCall {
     if (arrivals.get() > 0) {
       requireUnexpired(true);
     }
-    Transmission enclosing = CURRENT.get();
+    Transmission previous = CURRENT.get();
     Transmission transmission = new Transmission();
     CURRENT.set(transmission);
     try {
       T result = attempt.run();
-      if (result instanceof HttpResponse<?> response && !transmission.isChecked) {
-        requireResultIn(response);
-      } else if (result != null && !transmission.isChecked) {
-        keys.checkResponseIn(result);
-      }
-      answered = true;
+      transmission.returned(result);
       return result;
     } catch (Exception failure) {
-      if (provesNotSent(failure)) {
-        transmission.recordNoEffect();
-      }
-      transmission.requireNoDoubt(failure);
+      transmission.failed(failure);
       throw failure;
     } finally {
-      if (enclosing != null && transmission.isChecked) {
-        enclosing.isChecked = true; // An interceptor has judged the response for the wrapped call.
-      }
-      CURRENT.set(enclosing);
+      transmission.end();
+      CURRENT.set(previous);
     }
   }
 
@@ -231,15 +257,21 @@ final class KeyedCall {
     }
   }
 
-  /** Returns whether a failure is neither a lost response nor one of Synod's own. */
+  /** Only the JDK's exceptions count, because some clients report a status as an IOException. */
+  private static boolean isLostResponse(Throwable cause) {
+    return (cause instanceof IOException && cause.getClass().getName().startsWith("java"))
+        || cause instanceof TimeoutException
+        || cause instanceof InterruptedException
+        || cause instanceof DeadlineExceededException;
+  }
+
+  /** Returns whether a failure is neither a lost response, a database's, nor one of Synod's own. */
   private static boolean mayPassForRefusal(Exception failure) {
     return causesOf(failure)
         .noneMatch(cause ->
-            cause instanceof IOException
+            isLostResponse(cause)
                 || cause instanceof SQLException
-                || cause instanceof TimeoutException
-                || cause instanceof InterruptedException
-                || cause instanceof DeadlineExceededException
+                || cause instanceof UnavailableException
                 || cause instanceof CallRefusedException
                 || cause instanceof UnsafeRequestException);
   }
@@ -292,7 +324,8 @@ final class KeyedCall {
         (followsArrival || earlierCall.isPresent())
             && Duration.ofNanos(sentNanosAgo).compareTo(safe) > 0;
     boolean inEarlierAttempt =
-        run.filter(it -> it.hasAttemptOlderThan(safe) || it.hasInheritedKeyOlderThan(key, safe))
+        run.filter(it ->
+                it.hasAttemptOlderThan(safe) || (isInherited && it.hasInheritedKeyOlderThan(safe)))
             .isPresent();
     if (inThisAttempt || inEarlierAttempt) {
       var expired = UnsafeRequestException.expired(policy.service(), key, lifetime);

@@ -21,6 +21,9 @@ final class EntryReader {
     }
     RequestRecord record = RequestRecord.decode(entry.key(), entry.value());
     StoredOutcome stored = record.outcome();
+    if (record.rerun() == RequestRecord.Rerun.RELEASED) {
+      return Optional.empty();
+    }
     if (record.rerun() == RequestRecord.Rerun.NEVER && stored instanceof StoredOutcome.Open open) {
       return Optional.of(new Outcome.Unresolved<>(open.reason()));
     }

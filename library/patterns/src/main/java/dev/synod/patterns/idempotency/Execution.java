@@ -61,9 +61,6 @@ final class Execution<T> {
 
   private Rerun rerun = Rerun.WITH_CONTENT_KEYS;
 
-  /** Whether an earlier attempt has released the key, which erased its record. */
-  private boolean wasReleased;
-
   Execution(
       Idempotency idempotency,
       IdempotencyScope scope,
@@ -177,25 +174,26 @@ final class Execution<T> {
 
   /** Prepares to replace an entry. An unfinished attempt passes on its keys and its start. */
   private void follow(Optional<Entry> replaced) {
-    wasReleased = replaced.filter(Entry::released).isPresent();
+
     unfinished =
         replaced
             .filter(entry -> !entry.released() && isKept(entry))
             .map(entry -> RequestRecord.decode(storeKey, entry.value()));
     description = unfinished.flatMap(RequestRecord::description).or(() -> description);
     boolean runsAgain = options.recovery() == Recovery.RUN_AGAIN && !idempotency.isJoined();
-    rerun = runsAgain && hasRunKeys() ? Rerun.WITH_RUN_KEYS : Rerun.WITH_CONTENT_KEYS;
+    Rerun withRunKeys = runsAgain ? Rerun.WITH_RUN_KEYS : Rerun.WITH_RUN_KEYS_IF_ENABLED;
+    rerun = hasRunKeys() ? withRunKeys : Rerun.WITH_CONTENT_KEYS;
   }
 
   private boolean hasRunKeys() {
     return unfinished
-        .map(earlier -> earlier.rerun() == Rerun.WITH_RUN_KEYS)
+        .map(earlier -> earlier.rerun() != Rerun.WITH_CONTENT_KEYS)
         .orElseGet(StrictMode::isEnabled);
   }
 
   private Run currentRun() {
     EarlierAttempts withoutRecord =
-        idempotency.isJoined() || wasReleased ? EarlierAttempts.UNRECORDED : EarlierAttempts.NONE;
+        idempotency.isJoined() ? EarlierAttempts.UNRECORDED : EarlierAttempts.NONE;
     return new RequestRun(
         storeKey,
         hasRunKeys() ? Optional.of(idempotency.storeId()) : Optional.empty(),
@@ -329,7 +327,23 @@ final class Execution<T> {
     UnitOfWork unit = UnitOfWork.current().attemptOf(run);
     RunResult<T> ran = ran(action, context, unit);
     // The rollback of a joined transaction releases the key in any case.
-    return idempotency.isJoined() ? ran : checked(ran, context, unit.calls().orElseThrow());
+    return idempotency.isJoined()
+        ? ran
+        : keepingDoubt(
+            checked(ran, context, unit.calls().orElseThrow()), unit.requests().orElseThrow());
+  }
+
+  /**
+   * Keeps the record of a released request, so that its retry knows that a key may have arrived.
+   */
+  private RunResult<T> keepingDoubt(RunResult<T> ran, KeyedRequests requests) {
+    if (ran.outcome() instanceof Outcome.Retry<T>(String reason)
+        && hasRunKeys()
+        && (requests.anyMayHaveArrived() || unfinished.isPresent())) {
+      rerun = Rerun.RELEASED;
+      return ran.as(ran(new StoredOutcome.Open(reason), ran.outcome()));
+    }
+    return ran;
   }
 
   /**
@@ -425,7 +439,7 @@ final class Execution<T> {
   /** Writes the outcome under the claim, or releases the key. */
   private Outcome<T> conclude(Lease lease, RunResult<T> ran) throws InterruptedException {
     Outcome<T> outcome =
-        ran.outcome() instanceof Outcome.Retry
+        ran.outcome() instanceof Outcome.Retry && rerun != Rerun.RELEASED
             ? released(lease, ran.outcome())
             : written(lease, ran);
     if (ran.failure() instanceof InterruptedException interrupt) {

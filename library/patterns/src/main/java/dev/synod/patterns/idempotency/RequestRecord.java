@@ -27,14 +27,18 @@ record RequestRecord(
     Rerun rerun) {
 
   /**
-   * How a request with {@code RUN_AGAIN} may run again. Each kind is stored as a version of the
-   * record. Earlier releases read only version 1, and so do not run the other kinds.
+   * How an unfinished request may run again. Each kind is stored as a version of the record.
+   * Earlier releases read only version 1, and so do not run the other kinds.
    */
   enum Rerun {
     WITH_CONTENT_KEYS(1),
+    /** The request awaits reconciliation, unless its recovery changes. A last byte marks this. */
+    WITH_RUN_KEYS_IF_ENABLED(1),
     WITH_RUN_KEYS(2),
     /** The action has met an {@code UnsafeRequestException}, and waits for an operator. */
-    NEVER(3);
+    NEVER(3),
+    /** The action has asked for a retry, which any recovery allows. It has run keys. */
+    RELEASED(4);
 
     private final int version;
 
@@ -47,6 +51,7 @@ record RequestRecord(
   private static final int MOST_REASON = 300;
   private static final int DESCRIPTION = 1;
   private static final int EQUIVALENT = 2;
+  private static final int RUN_KEYS = 3;
   private static final long NO_TIME = Long.MIN_VALUE;
   private static final int TYPICAL_BYTES = 192;
 
@@ -72,6 +77,9 @@ record RequestRecord(
         if (fingerprint.equivalent().isPresent()) {
           out.writeByte(EQUIVALENT);
           out.write(fingerprint.equivalent().get().toArray());
+        }
+        if (rerun == Rerun.WITH_RUN_KEYS_IF_ENABLED) {
+          out.writeByte(RUN_KEYS);
         }
       }
     } catch (IOException impossible) {
@@ -146,7 +154,7 @@ record RequestRecord(
               .findFirst()
               .orElseThrow(() ->
                   new IllegalStateException(
-                      "record '%s' has version %d, expected 1 to 3".formatted(key, version)));
+                      "record '%s' has version %d, expected 1 to 4".formatted(key, version)));
       byte[] sum = new byte[FINGERPRINT];
       in.readFully(sum);
       Fingerprint fingerprint = Fingerprint.stored(Bytes.of(sum));
@@ -155,7 +163,9 @@ record RequestRecord(
       if (in.available() > FINGERPRINT && in.read() == EQUIVALENT) {
         fingerprint = fingerprint.or(Fingerprint.stored(Bytes.of(in.readNBytes(FINGERPRINT))));
       }
-      return new RequestRecord(fingerprint, outcome, description, rerun);
+      boolean isMarked = in.available() == 1 && in.read() == RUN_KEYS;
+      return new RequestRecord(
+          fingerprint, outcome, description, isMarked ? Rerun.WITH_RUN_KEYS_IF_ENABLED : rerun);
     } catch (IOException broken) {
       throw new IllegalStateException(
           "record '%s' (%s) is truncated or corrupt".formatted(key, value), broken);

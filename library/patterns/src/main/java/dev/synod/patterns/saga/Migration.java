@@ -81,6 +81,20 @@ record Migration<S, T>(
         effects(old, old.index()).stream().filter(name -> indexOf(name, saga) < 0).toList();
     List<String> added =
         saga.steps().get(index).names().stream().filter(name -> !known.contains(name)).toList();
+    List<String> later =
+        saga.steps().stream().skip(index + 1L).flatMap(step -> step.names().stream()).toList();
+    if (later.stream().anyMatch(effects(old, old.index())::contains)) {
+      throw new IllegalArgumentException(
+          ("cannot migrate: '%s' may have run, and would later count as a first attempt; continue"
+                  + " at that step")
+              .formatted(old.step()));
+    }
+    if (!removed.isEmpty() && !known.containsAll(later)) {
+      throw new IllegalArgumentException(
+          ("cannot migrate: %s may have run, and which new step must keep the idempotency keys is"
+                  + " unknown; rename steps in one migration, and add steps in another")
+              .formatted(removed));
+    }
     if (removed.isEmpty() || added.isEmpty()) {
       return old.run();
     }

@@ -329,15 +329,7 @@ final class SagaRunner<T> {
       return Optional.empty();
     }
     next = crashes.counted(next);
-    if (found.run().since().isEmpty() && StrictMode.isEnabled() && timeOfDay().isPresent()) {
-      System.getLogger(Sagas.class.getName())
-          .log(
-              Level.WARNING,
-              ("'%s' was stored without the start time of step '%s', so the age of its idempotency"
-                      + " keys is unknown. If the step began more than a key lifetime ago, check"
-                      + " the provider for a duplicate.")
-                  .formatted(entry.key(), found.step()));
-    }
+    warnOfUnknownKeyAge(entry, found);
     if (next.phase() != found.phase() || next.run().since().isEmpty()) {
       next = next.startingAt(timeOfDay()); // Earlier releases have stored no time.
     }
@@ -355,6 +347,18 @@ final class SagaRunner<T> {
       return Optional.of(new SagaRun<>(this, saga, id, lease, next, data, true));
     }
     return Optional.empty();
+  }
+
+  private void warnOfUnknownKeyAge(Entry entry, Progress found) {
+    if (found.run().since().isEmpty() && StrictMode.isEnabled() && timeOfDay().isPresent()) {
+      System.getLogger(Sagas.class.getName())
+          .log(
+              Level.WARNING,
+              ("'%s' was stored without the start time of step '%s', so the age of its idempotency"
+                      + " keys is unknown. If the step began more than a key lifetime ago, check"
+                      + " the provider for a duplicate.")
+                  .formatted(entry.key(), found.step()));
+    }
   }
 
   /**

@@ -46,17 +46,14 @@ record StepRun(
     return id().isPresent() && key.toString().equals(sent);
   }
 
-  /** Which suffixes the action has given its key is not stored, so each may be one of them. */
   @Override
-  public boolean mayInheritKey(String sent) {
-    return !progress.phase().isForward() && id().isPresent() && sent.contains(key.toString());
+  public boolean inheritsKey(String sent) {
+    return !progress.phase().isForward() && isOwnKey(sent);
   }
 
   @Override
-  public boolean hasInheritedKeyOlderThan(String sent, Duration time) {
-    return mayInheritKey(sent)
-        && isOwnKey(sent)
-        && isOlder(progress.run().actions().map(StoredRun.Actions::current), time);
+  public boolean hasInheritedKeyOlderThan(Duration time) {
+    return isOlder(progress.run().actions().map(StoredRun.Actions::current), time);
   }
 
   @Override

@@ -43,12 +43,12 @@ public interface Run {
   }
 
   /** Returns whether an earlier run may have sent a key, as the action before a compensation. */
-  default boolean mayInheritKey(String key) {
+  default boolean inheritsKey(String key) {
     return false;
   }
 
-  /** Returns whether a key is known to be inherited, and may be older than the given time. */
-  default boolean hasInheritedKeyOlderThan(String key, Duration time) {
+  /** Returns whether an inherited key may have been sent more than the given time ago. */
+  default boolean hasInheritedKeyOlderThan(Duration time) {
     return false;
   }
 

@@ -107,10 +107,9 @@ final class RequestKeys {
     if (run.earlierAttempts() == EarlierAttempts.UNRECORDED
         && !unrecordedExplained.getAndSet(true)) {
       LOG.warn(
-          "An @Idempotent method calls '{}', and is transactional or has released its key. That"
-              + " leaves no record of an earlier call, so Synod cannot check the key's lifetime,"
-              + " and a much later retry can take effect again. To prevent that, add a task that"
-              + " makes the call.",
+          "A transactional @Idempotent method calls '{}'. A rollback leaves no record of that call,"
+              + " so Synod cannot check the key's lifetime, and a much later retry can take effect"
+              + " again. To prevent that, add a task that makes the call.",
           service);
     }
     var added = attempt.addByKey(key, name != null, content, () -> advice(target, name));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.patterns.call.Calls;
 import dev.synod.patterns.call.HttpCalls;
+import dev.synod.patterns.call.UnavailableException;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.idempotency.ActionResult;
 import dev.synod.patterns.idempotency.FailureClassifier;
@@ -30,7 +31,6 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepAction;
 import dev.synod.patterns.saga.StepGuard;
-import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.Bytes;
@@ -41,9 +41,11 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Dialect;
 import java.io.IOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,12 +53,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -322,30 +326,144 @@ class StrictKeysTest {
   }
 
   @Test
-  void aCompensationDoubtsAKeyWithASuffix() throws Exception {
+  void aRequestThatWasReleasedBeforeAnyCallGetsItsClientError() throws Exception {
+    try (var shop = new Shop(Dialect.IETF_DRAFT)) {
+      var releasing =
+          new Idempotency(
+              Leases.over(shop.store),
+              IdempotencyOptions.DEFAULT,
+              failure -> FailureClassifier.Meaning.RETRYABLE);
+      request(
+          releasing,
+          () -> {
+            throw new IllegalStateException("not ready");
+          });
+      shop.provider.next(PaymentProvider.Behavior.UNKNOWN_CUSTOMER);
+
+      assertThat(request(releasing, () -> shop.bank.charge("5")))
+          .asString()
+          .contains("404")
+          .doesNotContain("does not show");
+    }
+  }
+
+  @Test
+  void anUnresolvedRequestKeepsItsKeyWhenItsRecoveryChanges() throws Exception {
     try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
-      BankClient other = BankClient.of(shop.provider, "bank.max-attempts=1");
-      shop.provider.next(PaymentProvider.Behavior.HEALTHY, PaymentProvider.Behavior.UNAUTHORIZED);
-      List<Throwable> failures = new CopyOnWriteArrayList<>();
-      Saga<Order> saga =
-          Saga.of("checkout", Order.class)
-              .step(
-                  "charge",
-                  (order, key) -> {
-                    shop.bank.chargeWithKey(key + "/hat", "5");
-                    return order;
-                  },
-                  (order, key) ->
-                      failures.add(catchThrowable(() -> other.chargeWithKey(key + "/hat", "5"))))
-              .pivot(
-                  "ship",
-                  (order, key) -> {
-                    throw new StepRefusedException("no address");
-                  });
+      shop.provider.next(LOST_RESPONSE);
 
-      shop.run(shop.sagas(saga));
+      assertThat(request(shop.idempotency(), () -> shop.bank.charge("5")))
+          .isInstanceOf(Outcome.Unresolved.class);
+      assertThat(request(runningAgain(shop.store), () -> shop.bank.charge("5")))
+          .isInstanceOf(Outcome.Completed.class);
+      assertThat(shop.provider.ledger()).hasSize(1);
+    }
+  }
 
-      assertThat(failures).singleElement().isInstanceOf(CallFailedException.class);
+  /** The exception with which a client such as Apache's reports a status. */
+  static final class StatusException extends IOException {}
+
+  /**
+   * Each attempt is a list of statuses that it passes to Synod, catching the errors of all but the
+   * last. An attempt ends with its result, or with a decline if it ends with "!".
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "500; 429; 500, status 500",
+    "500; 200, paid",
+    "401 504; 409; 409, does not show whether",
+    "504 409; 409; 409, does not show whether",
+    "401 lost; 409; 409, does not show whether",
+    "lost; sdk; sdk, does not show whether",
+    "503; 200 !, declined",
+    "401 404 !, declined"
+  })
+  void onlyAResultEndsAWrappedCall(String attempts, String outcome) {
+    Calls bank = Calls.to("bank").waitDuration(Duration.ZERO).build();
+    Iterator<String> script = List.of(attempts.split("; ")).iterator();
+
+    Throwable failure =
+        catchThrowable(() ->
+            bank.keyed(
+                KEY,
+                key -> {
+                  Iterator<String> events = List.of(script.next().split(" ")).iterator();
+                  while (events.hasNext()) {
+                    switch (events.next()) {
+                      case "lost" -> throw new SocketException("reset");
+                      case "sdk" -> throw new StatusException();
+                      case "!" -> throw new IllegalStateException("declined");
+                      case String status -> pass(Integer.parseInt(status), events.hasNext());
+                    }
+                  }
+                  return "paid";
+                }));
+
+    assertThat(failure == null ? "paid" : failure.getMessage()).contains(outcome);
+  }
+
+  private static void pass(int status, boolean isCaught) throws UnavailableException {
+    try {
+      HttpCalls.requireAvailable(status, header -> Optional.empty());
+    } catch (UnavailableException unavailable) {
+      if (!isCaught) {
+        throw unavailable;
+      }
+    }
+  }
+
+  @Test
+  void aWrappedCallGetsTheDeclineThatAnInterceptorHasJudged() throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      Calls outer = shop.bank.policies().to("outer");
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+
+      assertThatThrownBy(() ->
+              outer.keyed(
+                  KEY,
+                  key -> {
+                    if (isFirst.getAndSet(false)) {
+                      throw new SocketException("reset");
+                    }
+                    shop.bank.charge("5");
+                    throw new IllegalStateException("declined");
+                  }))
+          .hasMessage("declined");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"payout, continue at that step", "transfer, add steps in another"})
+  void aMigrationCannotContinueBeforeAStepThatMayHaveRun(String name, String remedy)
+      throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
+      StepAction<Order> pay =
+          (order, key) -> {
+            shop.bank.charge("5");
+            return order;
+          };
+      shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE);
+      Saga<Order> start = Saga.of("checkout", Order.class).pivot("ship", (order, key) -> order);
+      shop.run(shop.sagas(start.then("payout", pay)));
+      SagaOperator operator = SagaOperator.over(shop.store);
+      operator.retry(operator.find("saga/checkout/17").orElseThrow(), "ann");
+      Function<String, Sagas<Order>> continuingAt =
+          step ->
+              new Sagas<>(
+                  Leases.over(shop.store),
+                  SagaOptions.DEFAULT.onAnyStore(),
+                  start
+                      .then("verify", (order, key) -> order)
+                      .then(name, pay)
+                      .replacing(
+                          "ship!,payout+", Order.class, at -> new Saga.Position<>(step, at.data())),
+                  List.of());
+
+      assertThatThrownBy(() -> continuingAt.apply("verify").await("17", Duration.ofMinutes(1)))
+          .hasStackTraceContaining(remedy);
+      assertThat(continuingAt.apply(name).await("17", Duration.ofMinutes(1)))
+          .containsInstanceOf(SagaOutcome.Completed.class);
+      assertThat(shop.provider.ledger()).hasSize(1);
     }
   }
 

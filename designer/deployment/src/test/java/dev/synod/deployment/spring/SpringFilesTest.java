@@ -105,12 +105,27 @@ class SpringFilesTest {
 
   @Test
   void strictModeAcceptsLostRecordsOnlyWhereAFailoverCanLoseCommits() {
-    assertThat(files(design("patroni")).toString())
+    assertThat(settingsWithTasks("patroni"))
         .contains("accept-lost-records: true")
         .doesNotContain("accept-data-loss");
-    assertThat(files(design("patroni-synchronous")).toString())
+    assertThat(settingsWithTasks("patroni-synchronous"))
         .contains("synod.strict: true")
         .doesNotContain("accept-lost-records");
+  }
+
+  private static String settingsWithTasks(String engine) {
+    Sample database =
+        new Sample(
+            engine,
+            "PostgreSQL",
+            "17",
+            Scheme.PRIMARY_STANDBY,
+            2,
+            READS,
+            machine("a", Role.PRIMARY),
+            machine("b", Role.VOTER),
+            machine("c", Role.VOTER));
+    return SampleTopics.files(database, Topic.Source.TASK_QUEUE).text("application.yaml");
   }
 
   /** One design with every engine and with topics, so that any two may collide. */

@@ -37,6 +37,10 @@
       <artifactId>synod-advisor</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -11,7 +11,7 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -22,7 +22,11 @@ jobs:
       options: --privileged
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates git procps
+      # The history shows which test classes have changed.
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: ./.github/actions/prepare
         with:
           java: ${{ matrix.java }}
@@ -31,6 +35,44 @@ jobs:
         if: ${{ !cancelled() }}
         with:
           name: reports-linux-${{ matrix.java }}
+          path: '**/target/**/*-reports/'
+
+  shard-numbers:
+    runs-on: ubuntu-latest
+    outputs:
+      all: ${{ steps.list.outputs.all }}
+    steps:
+      - uses: actions/checkout@v6
+      - id: list
+        run: echo "all=[$(seq -s , "$(cut -d / -f 2 .ci/shard)")]" >>"$GITHUB_OUTPUT"
+
+  shards:
+    needs: shard-numbers
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        java: ['21', '25']
+        shard: ${{ fromJSON(needs.shard-numbers.outputs.all) }}
+    container:
+      image: debian:bookworm
+      options: --privileged
+    steps:
+      - run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates git procps
+      # A test compiles a released version from the history.
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/prepare
+        with:
+          java: ${{ matrix.java }}
+      - run: ./synod test --shard=${{ matrix.shard }}
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() }}
+        with:
+          name: reports-shard-${{ matrix.shard }}-${{ matrix.java }}
           path: '**/target/**/*-reports/'
 
   site:

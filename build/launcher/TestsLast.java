@@ -1,3 +1,4 @@
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +70,9 @@ public final class TestsLast implements Builder {
           MavenProject project = build.getProject();
           TaskSegment goals = goalsAfterPackage(build.getSession(), project);
           modules.buildProject(build.getSession(), session, reactor, project, goals);
+          // The summary reads this line, and then prints the module's result.
+          Path root = Path.of(session.getExecutionRootDirectory());
+          System.out.println("tested " + root.relativize(project.getBasedir().toPath()));
           return null;
         });
       }

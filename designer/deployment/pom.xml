@@ -19,6 +19,7 @@
     <java.module>dev.synod.deployment</java.module>
     <spring-boot.version>4.2.0</spring-boot.version>
     <cassandra.version>5.0.9</cassandra.version>
+    <cassandra.phase>generate-test-resources</cassandra.phase>
     <!-- The tests mostly wait for servers and for OpenTofu. -->
     <synod.tests.parallel>true</synod.tests.parallel>
     <synod.tests.classes>4</synod.tests.classes>
@@ -250,7 +251,7 @@
         <version>3.2.0</version>
         <executions>
           <execution>
-            <phase>generate-test-resources</phase>
+            <phase>${cassandra.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -272,4 +273,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- Only integration tests need Cassandra's server. -->
+  <profiles>
+    <profile>
+      <id>first-tier</id>
+      <activation>
+        <property>
+          <name>skipITs</name>
+        </property>
+      </activation>
+      <properties>
+        <cassandra.phase>none</cassandra.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <cassandra.phase>none</cassandra.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -16,6 +16,7 @@
   <description>A Spring Boot service with typical faults, and the tests that find them.</description>
 
   <properties>
+    <synod.tests.agent>agent</synod.tests.agent>
   </properties>
 
   <dependencyManagement>

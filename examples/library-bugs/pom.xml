@@ -16,6 +16,7 @@
   <description>Simulated tests that find known bugs in published libraries.</description>
 
   <properties>
+    <synod.tests.agent>agent</synod.tests.agent>
     <java.module>com.example.bugs</java.module>
   </properties>
 

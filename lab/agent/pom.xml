@@ -33,6 +33,10 @@
       <version>${asm.version}</version>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -16,6 +16,7 @@
   <description>Records and replays the calls of ordinary tests. The command synod hunt adds it to them.</description>
 
   <properties>
+    <synod.tests.agent>agent</synod.tests.agent>
     <java.module>dev.synod.junit.hunt</java.module>
     <!-- The versions that Spring Boot selects, in place of the project's own. -->
     <jackson.version>3.1.8</jackson.version>

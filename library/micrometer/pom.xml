@@ -40,5 +40,9 @@
       <artifactId>micrometer-observation-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -227,16 +227,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>bench</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.synod</groupId>
-          <artifactId>synod-bench</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

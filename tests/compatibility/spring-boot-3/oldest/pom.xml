@@ -133,6 +133,10 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <!-- These tests repeat those of the first tier, so only Failsafe runs them, with the agent. -->
@@ -202,4 +206,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Failsafe runs all tests of this module, also those that -Dtest names. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>false</skipITs>
+        <it.test>${test}</it.test>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

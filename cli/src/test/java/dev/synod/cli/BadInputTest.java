@@ -3,6 +3,7 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,7 @@ class BadInputTest {
 
   @ParameterizedTest
   @MethodSource("requirements")
+  @Large
   void brokenRequirements(Path file, String expected) throws IOException {
     String name = file.getFileName().toString();
     String prefix = expected.startsWith(name) ? REQUIREMENTS + "/" : "";
@@ -99,6 +101,7 @@ class BadInputTest {
 
   @ParameterizedTest
   @MethodSource("histories")
+  @Large
   void brokenHistories(Path file, String expected) throws IOException {
     assertThat(expected).containsPattern(": (found .*,|unrecognized history format .*;) expected ");
 
@@ -112,6 +115,7 @@ class BadInputTest {
   }
 
   @Test
+  @Large
   void overlongLineIsRefused() throws IOException {
     String file = written("long.jsonl", "{\"key\":\"" + "x".repeat(20_000_000));
 
@@ -124,6 +128,7 @@ class BadInputTest {
   }
 
   @Test
+  @Large
   void nestingWithoutEnd() throws IOException {
     String json = written("deep.jsonl", "{\"value\":" + "[".repeat(1_000_000));
     String edn = written("deep.edn", "{:value " + "[".repeat(1_000_000));

@@ -3,6 +3,7 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,7 @@ class BadOptionsTest {
         "mcp --http 65536 | --http: found 65536, expected 0 to 65535",
         "mcp --http http | --http: found \"http\", expected an integer"
       })
+  @Large
   void brokenOptions(String command, String message) {
     Outcome outcome = Synod.run(command.split(" ", -1));
 
@@ -102,6 +104,7 @@ class BadOptionsTest {
   }
 
   @Test
+  @Large
   void unknownFaultsAndMutantsAreRefusedWithTheKnownOnes() {
     assertThat(Synod.run("prove", "raft", "--faults", "nonsense").err())
         .startsWith(

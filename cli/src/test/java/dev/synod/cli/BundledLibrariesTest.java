@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
+@Large
 class BundledLibrariesTest {
 
   /** Version 2.21.4 corrects CVE-2026-54512 and CVE-2026-54513. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.TimeLimit;
+import dev.synod.testing.Large;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -54,6 +55,7 @@ class CommandVocabularyTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Large
   void helpFitsAHundredColumnsAndHasExamplesThatParse(CommandSpec command) {
     Synod.Outcome help =
         Synod.run((command.qualifiedName() + " -h").substring("synod ".length()).split(" ", -1));
@@ -76,6 +78,7 @@ class CommandVocabularyTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Large
   void sharedOptionsHaveOneForm(CommandSpec command) {
     for (OptionSpec option : command.options()) {
       assertThat(option.names()).filteredOn(name -> name.startsWith("--")).hasSize(1);
@@ -96,6 +99,7 @@ class CommandVocabularyTest {
 
   @ParameterizedTest
   @CsvFileSource(resources = "/released-options.txt", delimiter = '|')
+  @Large
   void releasedOptionsStillParse(String command, String options) {
     for (String option : options.split(" ", -1)) {
       assertThat(parse(command + " " + option).findOption(option.split("=", 2)[0])).isNotNull();
@@ -121,6 +125,7 @@ class CommandVocabularyTest {
     "design --json, --format, json",
     "design --json=false, --format, text"
   })
+  @Large
   void aFormerSpellingSetsTheCurrentOption(String line, String option, String expected) {
     Object value = parse(line).findOption(option).getValue();
 

@@ -7,7 +7,7 @@ import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,6 +34,7 @@ class MainTest {
   // ---- help
 
   @Test
+  @Large
   void helpGroupsCommandsAndTheOptionsOfProve() {
     assertThat(Synod.run("--help").out())
         .containsSubsequence(
@@ -59,6 +60,7 @@ class MainTest {
   }
 
   @Test
+  @Large
   void helpIsPrintedWithoutArguments() {
     assertThat(Synod.run()).isEqualTo(Synod.run("--help"));
   }
@@ -66,6 +68,7 @@ class MainTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"--version", "-V", "--version check", "prove --version", "check -V", "design -V"})
+  @Large
   void versionIsPrinted(String command) {
     assertThat(Synod.run(command.split(" ", -1)).out()).matches("synod [0-9]+\\.[0-9]+.*\n");
   }
@@ -74,6 +77,7 @@ class MainTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--help", "--version", "check src/test/resources/holds.jsonl -o OUT"})
+  @Large
   void unwritableStandardOutputIsAnError(String command) {
     OutputStream full =
         new OutputStream() {
@@ -101,18 +105,19 @@ class MainTest {
     "check, src/test/resources/violated.jsonl",
     "check, src/test/resources/holds.jsonl"
   })
+  @Large
   void outputFitsANarrowTerminal(String command, String file) {
     assertNarrow(Synod.runOn(NARROW, command, file, "-o", out()));
   }
 
-  @Integration
+  @Large
   @ParameterizedTest
   @ValueSource(strings = {"shop", "infeasible", "booking"})
   void furtherDesignsFitANarrowTerminal(String example) {
     assertNarrow(Synod.runOn(NARROW, "design", Synod.example(example), "-o", out()));
   }
 
-  @Integration
+  @Large
   @Test
   void evidenceFitsANarrowTerminalToo() throws IOException {
     String idle = Synod.idleExample(folder);
@@ -136,6 +141,7 @@ class MainTest {
   }
 
   @Test
+  @Large
   void progressGoesToStandardError() {
     Outcome watched =
         Synod.runOn(100, "prove", "raft", "--seeds", "4", "--workers", "2", "-o", out());
@@ -282,6 +288,7 @@ class MainTest {
   }
 
   @Test
+  @Large
   void interruptedSimulationKeepsTheDesign() {
     Interrupt interrupt = Interrupt.none();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -333,6 +340,7 @@ class MainTest {
   }
 
   @Test
+  @Large
   void theWordHelpBeforeACommandShowsItsHelp() {
     assertThat(Synod.run("help", "design")).isEqualTo(Synod.run("design", "--help"));
     assertThat(Synod.run("help")).isEqualTo(Synod.run("--help"));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -25,6 +27,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * Checks that the command reference matches the commands. To write it again: {@code ./mvnw -am -pl
  * cli test -Dtest=ReferencePageTest -Dsynod.write=true -Dsurefire.failIfNoSpecifiedTests=false}.
  */
+@Large
+@Essential
 class ReferencePageTest {
 
   private static final Path PAGE = Path.of("../docs/reference/commands.md");

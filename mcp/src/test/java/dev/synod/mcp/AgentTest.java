@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Handoff;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.mcp.install.Bundle;
+import dev.synod.testing.Large;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ class AgentTest {
 
   /** An agent has only the tools of its list. */
   @Test
+  @Large
   void agentMayUseWhatItIsToldToUse() throws Exception {
     assertThat(agent).doesNotContain("synod://");
     String texts = agent + Bundle.ofThisProgram().skills().values();
@@ -59,6 +61,7 @@ class AgentTest {
 
   @ParameterizedTest
   @CsvSource({"retries-and-timeouts, shop", "data-partitioning, helpdesk"})
+  @Large
   void theRequirementsInASkillAreValid(String skill, String system) throws Exception {
     String text = Files.readString(Path.of("../assistants/skills", skill, "SKILL.md"));
     byte[] yaml = text.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1").getBytes(UTF_8);
@@ -68,6 +71,7 @@ class AgentTest {
   }
 
   @Test
+  @Large
   void agentKnowsEveryHandoff() throws Exception {
     Design design =
         Advisor.advise(

@@ -3,6 +3,7 @@ package dev.synod.mcp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
@@ -55,6 +56,7 @@ class GuidesTest {
 
   @ParameterizedTest
   @MethodSource("released")
+  @Large
   void aReleasedNameIsATopicAndAResource(String name) {
     String topic = name.replace("reference/", "");
     String uri = (topic.equals(name) ? "synod://guides/" : "synod://") + name;
@@ -106,6 +108,7 @@ class GuidesTest {
   }
 
   @Test
+  @Large
   void theNameOfAMergedPageLeadsToItsSection() {
     Manual.ALIASES.forEach((alias, target) ->
         assertThat(answer(Map.of("topic", alias)).lines().findFirst().orElseThrow())
@@ -119,6 +122,7 @@ class GuidesTest {
 
   @ParameterizedTest
   @CsvFileSource(resources = "questions.txt", delimiter = '|')
+  @Large
   void aQuestionIsAnsweredInOneCall(String question, String expected) {
     assertThat(answer(Map.of("question", question))).contains("(`" + expected);
   }
@@ -154,6 +158,7 @@ class GuidesTest {
   }
 
   @Test
+  @Large
   void everySectionIsFoundByItsName() {
     assertThat(SECTIONS).extracting(Section::id).doesNotHaveDuplicates();
     for (Section section : SECTIONS) {
@@ -162,6 +167,7 @@ class GuidesTest {
   }
 
   @Test
+  @Large
   void thePartsOfALongTableOrProgramAreCompleteMarkdown() {
     String header = "| Key | Value |\n|---|---|\n";
     String row = "| key | value |\n";
@@ -185,6 +191,7 @@ class GuidesTest {
   }
 
   @Test
+  @Large
   void theContinuationsOfEveryPageReachAllItsWords() throws Exception {
     Manual manual = new Manual();
     assertThat(manual.pages())

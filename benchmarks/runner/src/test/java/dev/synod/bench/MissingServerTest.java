@@ -2,12 +2,14 @@ package dev.synod.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class MissingServerTest {
 
   @Test

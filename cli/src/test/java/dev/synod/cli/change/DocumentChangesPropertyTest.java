@@ -7,6 +7,7 @@ import dev.synod.cli.Synod;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Any change of a design is noticed, unless it is in the commentary. */
+@Large
 class DocumentChangesPropertyTest {
 
   private static final Set<String> COMMENTARY =

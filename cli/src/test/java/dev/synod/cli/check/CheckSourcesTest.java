@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -99,6 +100,7 @@ class CheckSourcesTest {
   }
 
   @Test
+  @Large
   void longTransactionHistoryIsDetected() throws IOException {
     String edn =
         """

@@ -19,6 +19,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import dev.synod.report.Report;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,6 +142,7 @@ class ConsistencyGuideTest {
   }
 
   @Test
+  @Large
   void captionsNameTheStrongestGuarantees() throws IOException {
     Map<String, String> written = new TreeMap<>();
     String example = "";
@@ -181,6 +183,7 @@ class ConsistencyGuideTest {
   }
 
   @Test
+  @Large
   void picturesInTheGuideAreUpToDate() throws IOException {
     Map<String, String> drawn = new LinkedHashMap<>();
     for (String name : examples()) {

@@ -15,6 +15,7 @@ import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ class VacuousHistoryTest {
     "add, read, 1",
     "add, read, [1]"
   })
+  @Large
   void changesAloneTestNothing(String change, String read, String found) throws IOException {
     String changed = call(0, change, "1", "ok", "1");
     for (String reads :

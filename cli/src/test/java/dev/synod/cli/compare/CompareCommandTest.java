@@ -6,7 +6,8 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Essential
 class CompareCommandTest {
 
   private static final List<String> SMALL =
@@ -40,6 +42,7 @@ class CompareCommandTest {
   }
 
   @Test
+  @Large
   void guaranteesArePrintedWithLatencies() throws IOException {
     Outcome outcome = compare(100, "multi-leader");
 
@@ -55,7 +58,7 @@ class CompareCommandTest {
   }
 
   @Test
-  @Integration
+  @Large
   void jsonHasAllResults() {
     JsonNode json =
         JsonMapper.shared().readTree(compare(40, "abd", "--reads", "0", "--json").out());

@@ -7,6 +7,7 @@ import dev.synod.advisor.search.Progress;
 import dev.synod.deployment.BuildFiles;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class CassandraTimeoutsTest {
   }
 
   @Test
+  @Large
   void fastOperationsKeepTheDefaults() throws Exception {
     assertThat(configuration(1, 1)).doesNotContain("_timeout");
   }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class DesignCommandTest {
 
   /** The shop's other classes are replicated like these. Carts get a tenth of their load. */
   @Test
-  @Integration
+  @Large
   void aClassOfEachKindOfTheShopMatchesThePrediction() throws IOException {
     Path shop = Path.of(Synod.example("shop"));
     String table = "data/aws-2020-06-05.tsv";
@@ -97,7 +98,7 @@ class DesignCommandTest {
    * under a lease, because the model does not include the wait for the next round of heartbeats.
    */
   @Test
-  @Integration
+  @Large
   void busyLeaderHasThePredictedLatencyOfItsProtocol() throws IOException {
     Path busy = folder.resolve("busy.yaml");
     Files.writeString(
@@ -136,7 +137,7 @@ class DesignCommandTest {
 
   /** PostgreSQL ships its log from its disk, and the other region reads there. */
   @Test
-  @Integration
+  @Large
   void primaryWithRemoteStandbyMatchesThePrediction() throws IOException {
     Path near = folder.resolve("near.yaml");
     Files.writeString(
@@ -223,7 +224,7 @@ class DesignCommandTest {
   }
 
   @Test
-  @Integration
+  @Large
   void equalRequirementsGiveEqualBytes() throws IOException {
     String idle = Synod.idleExample(folder);
     String[] texts = new String[2];
@@ -249,6 +250,7 @@ class DesignCommandTest {
   }
 
   @Test
+  @Large
   void infeasibleRequirementsHaveStatus1() throws IOException {
     Outcome outcome = Synod.run("design", Synod.example("infeasible"), "-o", out());
 
@@ -272,6 +274,8 @@ class DesignCommandTest {
   }
 
   @Test
+  @Large
+  @Essential
   void designCanBeSimulatedLater() throws IOException {
     String idle = Synod.idleExample(folder);
     Synod.run("design", idle, "-o", out());
@@ -288,7 +292,7 @@ class DesignCommandTest {
   }
 
   @Test
-  @Integration
+  @Large
   void oneSeedOfADesignIsReplayed() throws IOException {
     // A replay runs the seed twice, so the design gets a tenth of its load.
     String busy = Files.readString(Path.of("src/test/resources/design.yaml"));

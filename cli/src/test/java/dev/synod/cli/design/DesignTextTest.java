@@ -10,6 +10,7 @@ import dev.synod.pages.design.DesignText;
 import dev.synod.pages.design.SummaryFooter;
 import dev.synod.pages.design.TestResults;
 import dev.synod.pages.design.Transition;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a terminal shows of a design, to the letter. */
+@Large
 class DesignTextTest {
 
   private static final Path RESOURCES = Path.of("src/test/resources");

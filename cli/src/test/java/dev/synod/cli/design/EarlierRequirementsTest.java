@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The summary says so if a file for release 4b79ef9e now means something else. */
+@Large
+@Essential
 class EarlierRequirementsTest {
 
   private static final String ORDERS = "id: orders, reads: 50, writes: 5";
@@ -33,7 +36,6 @@ class EarlierRequirementsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Aurora", "DynamoDB"})
-  @Integration
   void aManagedServiceInARegionOfUnknownNameIsUndecided(String service) throws IOException {
     assertThat(summary(3, "engines: {have: [%s]}".formatted(service), ORDERS))
         .contains("knows no AWS region `main`", "`platform: machines`");

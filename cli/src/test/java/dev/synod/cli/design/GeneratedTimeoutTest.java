@@ -16,6 +16,7 @@ import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.call.Calls;
 import dev.synod.patterns.call.CallsBuilder;
 import dev.synod.patterns.call.DeadlineExceededException;
+import dev.synod.testing.Large;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the call policies that a design generates against PostgreSQL. */
+@Large
 class GeneratedTimeoutTest {
 
   private static final String REQUIREMENTS =

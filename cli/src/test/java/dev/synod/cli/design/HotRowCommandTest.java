@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the command says about a contended row. */
+@Large
 class HotRowCommandTest {
 
   @TempDir private Path folder;
@@ -51,7 +52,6 @@ class HotRowCommandTest {
   }
 
   @Test
-  @Integration
   void theSimulationSaysThatItLacksTheMove() throws IOException {
     Outcome outcome = design("PostgreSQL", 60, "--explain", "seats", "--prove", "--seeds", "1");
 
@@ -63,7 +63,6 @@ class HotRowCommandTest {
   }
 
   @Test
-  @Integration
   void theLimitIsExplainedAndTheSimulationSaysThatItHasNoRowLocks() throws IOException {
     assertThat(design("PostgreSQL", 12, "--explain", "seats", "--prove", "--seeds", "1").out())
         .containsIgnoringWhitespaces(

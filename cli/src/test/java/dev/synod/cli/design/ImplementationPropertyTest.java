@@ -23,7 +23,7 @@ import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -171,7 +171,7 @@ class ImplementationPropertyTest {
    * requirement, product or outcome. The soak takes all seeds.
    */
   @Test
-  @Integration
+  @Large
   @Scaled
   void everyRequirementIsImplementedOrLeftToTheApplicationAndEveryCitedLineIsNeeded()
       throws DocumentException {
@@ -214,6 +214,7 @@ class ImplementationPropertyTest {
   /** The random documents draw some of these only for engines that cannot meet them. */
   @ParameterizedTest
   @MethodSource("rulesAndDurability")
+  @Large
   void eachKindOfRuleAndDurabilityIsTracedOnTheEngineThatSuitsIt(String requirement)
       throws DocumentException {
     String document =
@@ -237,6 +238,7 @@ class ImplementationPropertyTest {
   }
 
   @Test
+  @Large
   void aTransactionOfOneStepOnGlobalTablesIsItsRequest() throws DocumentException {
     String document =
         """

@@ -8,6 +8,7 @@ import dev.synod.cli.terminal.Interrupt;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.design.requirements.Service;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,7 @@ class InitCommandTest {
   }
 
   @Test
+  @Large
   void starterFileGivesADesign() throws Exception {
     assertThat(init("--regions", "us-east-1,EU-West-1").status()).isEqualTo(ExitStatus.DONE);
     Path file = folder.resolve("my-shop/requirements.yaml");
@@ -147,6 +149,7 @@ class InitCommandTest {
   }
 
   @Test
+  @Large
   void tracesGiveADesign() throws Exception {
     Synod.Outcome outcome = init("--from", traces(20), "--sampling", "10%", "--regions=eu-west-1");
     Path file = folder.resolve("my-shop/requirements.yaml");

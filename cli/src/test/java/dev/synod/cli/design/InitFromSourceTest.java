@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,7 @@ class InitFromSourceTest {
   }
 
   @Test
+  @Large
   void aCloneGivesADesignWithItsCallsAndSettingsButNoSecret() throws IOException {
     write("orders/src/main/java/Api.java", IMPORTS + ORDERS);
     write(
@@ -124,6 +126,7 @@ class InitFromSourceTest {
   }
 
   @Test
+  @Large
   void hundredsOfRoutesAndAConsumerThatFeedsItselfGiveValidRequirements() throws Exception {
     String routes =
         IntStream.range(0, 300)
@@ -170,6 +173,7 @@ class InitFromSourceTest {
   }
 
   @Test
+  @Large
   void theAssumptionsSayThatWritesOfLibrariesAreNotCounted() throws IOException {
     write("Api.java", IMPORTS + ORDERS);
     init();

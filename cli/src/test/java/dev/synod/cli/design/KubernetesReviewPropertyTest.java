@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class KubernetesReviewPropertyTest {
 
   @Test
   @Scaled
-  @Integration
+  @Large
   void generatedManifestsMeetTheirRequirementsAndSabotagedOnesDoNot(@TempDir Path directory)
       throws IOException {
     for (int seed = 0; seed < Cases.of(5, 60); seed++) {

@@ -4,6 +4,7 @@ import static dev.synod.cli.design.KubernetesDesign.REGION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Large
 class KubernetesTest {
 
   private static final String UNVALIDATED = "--validate=false";

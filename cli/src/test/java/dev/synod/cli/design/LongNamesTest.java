@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.DesignDocument;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Identifiers in a design that are derived from names of the maximum length. */
+@Large
 class LongNamesTest {
 
   @TempDir private Path directory;

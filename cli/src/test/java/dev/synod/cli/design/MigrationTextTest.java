@@ -10,6 +10,7 @@ import dev.synod.deployment.migration.PresentFile;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -125,6 +126,7 @@ class MigrationTextTest {
   }
 
   @Test
+  @Large
   void thePlanIsInTheJsonAndGoesWithTheDescription() throws IOException {
     describe(
         """

@@ -11,7 +11,7 @@ import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.proof.DesignProof;
 import dev.synod.prover.run.SiteLossRun;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Teams that run MongoDB keep it, from the requirements to the files and the diagram. */
+@Large
 class MongodbDesignsTest {
 
   private static final String TWO_SITES =
@@ -52,7 +53,6 @@ class MongodbDesignsTest {
   }
 
   @Test
-  @Integration
   void twoSitesHaveTwoMembersAndOneWithAForcedFailover() throws Exception {
     Design design = design(TWO_SITES);
 
@@ -86,7 +86,6 @@ class MongodbDesignsTest {
   }
 
   @Test
-  @Integration
   void aShardedClusterIsDrawnWithItsRoutersConfigServersAndLeaderRegion() throws Exception {
     design(
         TWO_SITES
@@ -145,7 +144,6 @@ class MongodbDesignsTest {
   }
 
   @Test
-  @Integration
   void atlasAtTwoSitesHasAnElectableNodeInTheSecond() throws Exception {
     design("platform: managed\n" + TWO_SITES);
 
@@ -157,7 +155,6 @@ class MongodbDesignsTest {
   }
 
   @Test
-  @Integration
   void aLargeDatasetOnAtlasIsShardedAndEachNodeIsChargedForItsShare() throws Exception {
     Design design =
         design(

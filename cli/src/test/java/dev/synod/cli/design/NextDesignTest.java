@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A design that is made again says what has changed since the last one. */
+@Large
 class NextDesignTest {
 
   @TempDir private static Path first;
@@ -59,7 +60,6 @@ class NextDesignTest {
   }
 
   @Test
-  @Integration
   void violatedBoundOfThePreviousCopiesIsReported() throws IOException {
     design(requirements.replace("rpoSeconds: {zone: 0}, nodeFailures: 1", "nodeFailures: 0"));
 
@@ -133,7 +133,6 @@ class NextDesignTest {
   }
 
   @Test
-  @Integration
   void aDifferenceInAGeneratedFileAloneIsAChange() throws IOException {
     design(requirements);
     Path readme = out("build/README.md");

@@ -13,6 +13,7 @@ import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.proof.overload.OverloadProof;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulation of overload, which shares no formula with the evaluator, confirms its verdict. */
 @Scaled
+@Large
 class NormalLoadPropertyTest {
   /** A burst by a factor of one is the normal load. */
   private static final Fault NOTHING = new Fault(Fault.Kind.BURST, "", 60, 1);

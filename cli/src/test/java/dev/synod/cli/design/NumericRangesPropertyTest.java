@@ -9,7 +9,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every number of the requirements can take any value in its documented range. */
 @Scaled
-@Integration
+@Large
 class NumericRangesPropertyTest {
 
   private static final List<String> ENGINES =

@@ -8,7 +8,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.DesignBuilder;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Finding;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class OutputLimitsTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  @Integration
+  @Large
   void bothHaveTheFirstFiveFindingsWithin30LinesAnd600Words(Path example) throws Exception {
     String summary = Synod.run("design", example.toString(), "-o", folder.toString()).out();
     String record = Files.readString(folder.resolve("decision.md"));

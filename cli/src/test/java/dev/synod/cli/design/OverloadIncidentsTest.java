@@ -15,7 +15,7 @@ import dev.synod.design.requirements.Fault.Kind;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.proof.overload.OverloadProof;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * Published incidents, by mechanism and fix. No report states both load and capacity, so each test
  * says which figures are assumed.
  */
+@Large
 class OverloadIncidentsTest {
 
   private record Simulated(Design design, CallModel designed, CallModel current) {
@@ -81,7 +82,6 @@ class OverloadIncidentsTest {
 
   /** OpenAEV-Platform/openaev 6837 and 6838. The rates and latencies are assumed. */
   @Test
-  @Integration
   void aHealthCheckThatHoldsAConnectionExhaustsThePool() throws Exception {
     String platform =
         """
@@ -109,7 +109,6 @@ class OverloadIncidentsTest {
    * stopped. The instances, the capacity of the database and the second endpoint are assumed.
    */
   @Test
-  @Integration
   void aCacheThatStopsFillingOverloadsItsDatabaseUnlessMissesAreLimited() throws Exception {
     Simulated wiki =
         Simulated.of(
@@ -142,7 +141,6 @@ class OverloadIncidentsTest {
    * for the exhausted memory.
    */
   @Test
-  @Integration
   void aThunderingHerdOutlastsMoreInstancesButNotALimitOnAdmission() throws Exception {
     String gateway =
         """
@@ -184,7 +182,6 @@ class OverloadIncidentsTest {
   }
 
   @Test
-  @Integration
   void aFloodLeavesRoomInABulkheadThatAnotherEndpointNeeds() throws Exception {
     Simulated api =
         Simulated.of(
@@ -204,7 +201,6 @@ class OverloadIncidentsTest {
 
   /** Each part is a way in which simpler rules for the bulkheads let a failure spread. */
   @Test
-  @Integration
   void theDesignedSettingsContainADependencyThatHangsBehindAnotherService() throws Exception {
     Simulated system =
         Simulated.of(

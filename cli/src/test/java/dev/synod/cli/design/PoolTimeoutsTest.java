@@ -7,6 +7,7 @@ import dev.synod.advisor.search.Progress;
 import dev.synod.deployment.BuildFiles;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The timeouts of a connection pool follow only the operations that use it. */
+@Large
 class PoolTimeoutsTest {
 
   private static String application(String engine, String kind) throws Exception {

@@ -19,7 +19,7 @@ import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.engines.service.InstanceClass;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ class ProviderLimitsPropertyTest {
     "GOOGLE_CLOUD, machines, MySQL, ''",
     "AZURE, machines, MongoDB, ''"
   })
-  @Integration
+  @Large
   void generatedFilesStayWithinOfferingsAndLimits(
       Cloud cloud, String platform, String engine, String keys) throws Exception {
     int checked = 0;

@@ -3,7 +3,7 @@ package dev.synod.cli.design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runbook and the decision record state the limits of replication and backups. */
+@Large
 class QualifiedClaimsTest {
 
   @TempDir private Path folder;
@@ -26,7 +27,6 @@ class QualifiedClaimsTest {
   }
 
   @Test
-  @Integration
   void largeDataAtTwoSitesNeedsABackupToolAndHasALaggingStandby() throws IOException {
     design(
         """
@@ -50,7 +50,6 @@ class QualifiedClaimsTest {
   }
 
   @Test
-  @Integration
   void anInvariantIsImplementedOnlyIfNoFailureLosesItsWrites() throws IOException {
     String summary =
         design(
@@ -97,7 +96,6 @@ class QualifiedClaimsTest {
   }
 
   @Test
-  @Integration
   void aRecoveryRegionThatIsTooSmallStatesItsShareOfTheLoad() throws IOException {
     String summary =
         design(
@@ -174,7 +172,6 @@ class QualifiedClaimsTest {
   }
 
   @Test
-  @Integration
   void onlyTheDataClassThatCanLoseWritesIsQualified() throws IOException {
     String summary =
         design(

@@ -6,7 +6,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.ReadCache;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cache in front of a database, from the requirements to the files and the simulation. */
+@Large
 class ReadCacheCommandTest {
 
   private static final String CATALOG =
@@ -39,7 +40,6 @@ class ReadCacheCommandTest {
   }
 
   @Test
-  @Integration
   void everyOutputHasTheCacheInTheProcessAndALongerTtlIsRefuted() throws IOException {
     design("", "Caffeine in the application", "starts with empty caches", "Redis cache for");
 
@@ -61,7 +61,6 @@ class ReadCacheCommandTest {
   }
 
   @Test
-  @Integration
   void theReadersOfAHotKeyOnRedisWaitAndEveryInstanceHasAPermit() throws Exception {
     assertThat(hotKey("redis"))
         .contains("When the hottest key of `report.heavy` expires (every 48 s)")
@@ -77,7 +76,6 @@ class ReadCacheCommandTest {
   }
 
   @Test
-  @Integration
   void instancesThatEachLoadAHotKeyAreAStampede() throws IOException {
     assertThat(hotKey("in-process"))
         .contains("about 40 of 40 instances query the database at once");

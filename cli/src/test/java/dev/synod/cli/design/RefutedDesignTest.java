@@ -12,7 +12,7 @@ import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What the terminal and the page say of a design whose simulation fails, or does not finish. */
+@Large
 class RefutedDesignTest {
 
   private static final String HEADLINE = "Violated in simulation: `survival` of `stock`.";
@@ -52,7 +53,6 @@ class RefutedDesignTest {
   }
 
   @Test
-  @Integration
   void aViolationLeadsTheOutputOfProve() throws IOException {
     String design = overconfident().toString();
     Outcome outcome = Synod.run("prove", design, "--seeds", "5", "-o", folder.toString());

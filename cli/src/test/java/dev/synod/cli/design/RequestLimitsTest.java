@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ class RequestLimitsTest {
   }
 
   @Test
+  @Large
   void aBatchOnCassandraIsSentAsSingleStatements() throws Exception {
     Output output = design("Cassandra", "rate: 1000, batchSize: 100, sizeBytes: 1024");
 
@@ -59,6 +61,7 @@ class RequestLimitsTest {
     "MongoDB, 'transactionLifetimeLimitSeconds: '",
     "MongoDB Atlas, 'transaction_lifetime_limit_seconds = '"
   })
+  @Large
   void aLongWriteRaisesTheLifetimeOfMongodbTransactions(String engine, String setting)
       throws Exception {
     Output output = design(engine, "rate: 0.001, durationMs: 90s");
@@ -73,6 +76,7 @@ class RequestLimitsTest {
   }
 
   @Test
+  @Large
   void aSessionOfZookeeperOutlastsTheSlowestCall() throws Exception {
     assertThat(design("ZooKeeper", "rate: 0.001, durationMs: 10s").files())
         .contains("session timeout of at least 40 s");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The architecture diagram and the decision record of real designs. */
+@Large
 class ReviewFilesTest {
 
   @TempDir private Path directory;
@@ -128,7 +129,6 @@ class ReviewFilesTest {
   }
 
   @Test
-  @Integration
   void theSelectedTopologyIsNotPresentedAsTheEffectOfAnotherAssumption() throws IOException {
     design(
         file(

@@ -14,7 +14,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.design.requirements.Shards;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the commands do with a design that divides a data class among databases. */
+@Large
 class RoutedDesignTest {
 
   @TempDir private Path folder;
@@ -66,7 +67,6 @@ class RoutedDesignTest {
   }
 
   @Test
-  @Integration
   void theModelOfAServiceHasThePoolsOfAllShardsAndTheIncidentsOfParts() throws DocumentException {
     String text =
         """
@@ -103,7 +103,6 @@ class RoutedDesignTest {
   }
 
   @Test
-  @Integration
   void thePartsOfADataClassAreExplainedAndReviewedUnderItsName() throws IOException {
     Outcome outcome =
         design(

@@ -7,7 +7,7 @@ import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.evidence.DesignReport;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.pages.design.DesignText;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code design} shows of services. */
+@Large
 class ServicesOutputTest {
 
   private static final String GATEWAY =
@@ -61,7 +62,6 @@ class ServicesOutputTest {
   }
 
   @Test
-  @Integration
   void manyServicesFitOnOneScreenAndWhatIsLeftOutIsCountedAndKept() throws Exception {
     StringBuilder requirements = new StringBuilder(GATEWAY.formatted("1s"));
     for (int index = 0; index < 20; index++) {
@@ -87,7 +87,6 @@ class ServicesOutputTest {
   }
 
   @Test
-  @Integration
   void theDiagramHasEachCallAndTheWayOfTheEventsBack() throws Exception {
     Synod.run("design", Synod.example("services"), "-o", directory.toString());
 
@@ -153,7 +152,6 @@ class ServicesOutputTest {
   }
 
   @Test
-  @Integration
   void theSimulationShowsTheFaultThatOnlyTheCurrentSettingsSpread() throws Exception {
     Path file =
         Files.writeString(

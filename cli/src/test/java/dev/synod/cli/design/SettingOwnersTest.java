@@ -15,7 +15,7 @@ import dev.synod.design.architecture.ServiceDesign;
 import dev.synod.design.architecture.ServiceDesign.Limit;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Collects what the design and each generated file say about a setting, which must be one value.
  */
-@Integration
+@Large
 class SettingOwnersTest {
 
   private final Map<String, Set<String>> values = new TreeMap<>();

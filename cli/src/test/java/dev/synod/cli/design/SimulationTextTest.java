@@ -22,7 +22,7 @@ import dev.synod.pages.design.DesignText;
 import dev.synod.pages.design.SummaryFooter;
 import dev.synod.pages.design.TestResults;
 import dev.synod.pages.design.Transition;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +147,7 @@ class SimulationTextTest {
   }
 
   @Test
+  @Large
   void aLoadBeyondTheSimulatorIsUnknownAndNoBadInput(@TempDir Path directory) throws IOException {
     Outcome outcome =
         prove(
@@ -167,6 +168,7 @@ class SimulationTextTest {
   }
 
   @Test
+  @Large
   void aProofThatSimulatedNothingIsUnknown(@TempDir Path directory) throws IOException {
     Outcome outcome =
         prove(
@@ -183,7 +185,7 @@ class SimulationTextTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aSlowRegionWithFewClientsIsReportedAsNotChecked(@TempDir Path directory) throws IOException {
     Path file =
         Files.writeString(
@@ -221,7 +223,7 @@ class SimulationTextTest {
   }
 
   @Test
-  @Integration
+  @Large
   void mixedReadsKeepTheirClaimsAndShowTheLatencyOfTheFreshOnes(@TempDir Path directory)
       throws IOException {
     Path file =

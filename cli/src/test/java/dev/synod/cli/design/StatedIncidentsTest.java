@@ -14,7 +14,7 @@ import dev.synod.design.overload.OverloadResult.Outcome;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.proof.overload.OverloadProof;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The incidents and the socket timeouts that requirements state. */
+@Large
 class StatedIncidentsTest {
 
   private static final String HEAD = "system: s\nregions: [eu-west-1]\n";
@@ -148,7 +149,6 @@ class StatedIncidentsTest {
 
   /** Bronson et al., HotOS 2021, the look-aside cache. The pools and the TTL are assumed. */
   @Test
-  @Integration
   void aCacheWhoseMissesTimeOutStaysCold() throws Exception {
     Designed cached =
         Designed.of(

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first example of the README. */
+@Large
+@Essential
 class StorefrontTest {
   @TempDir private Path directory;
 
@@ -20,7 +23,6 @@ class StorefrontTest {
   }
 
   @Test
-  @Integration
   void itHasAServiceARecoveryRegionACacheAndEventsAndItsProofFitsOnOneScreen() throws IOException {
     Outcome outcome = prove(Synod.example("storefront"));
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.terminal.ExitStatus;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class TopicsCommandTest {
 
   private static final String LOG =
@@ -130,7 +131,6 @@ class TopicsCommandTest {
   }
 
   @Test
-  @Integration
   void theSimulationOfADatabaseSaysThatItLeavesOutTheTopic() throws IOException {
     Outcome outcome = design(OUTBOX, "--prove", "--seeds", "1", "--explain", "all");
 
@@ -141,7 +141,6 @@ class TopicsCommandTest {
   }
 
   @Test
-  @Integration
   void theSummarySaysWhereARelayCanSkipEvents() throws IOException {
     String patroni = OUTBOX.replace("reads: 10", "never: [lost, down], reads: 10");
 

@@ -19,12 +19,13 @@ import dev.synod.pages.architecture.ZoneDiagram;
 import dev.synod.pages.design.DesignSummary;
 import dev.synod.pages.design.TopologyWords;
 import dev.synod.proof.DesignProof;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How the summary, the diagram and the simulation treat the topologies of real designs. */
+@Large
 class TopologyOutputTest {
 
   private static final String SECOND_REGION =
@@ -66,7 +67,6 @@ class TopologyOutputTest {
   }
 
   @Test
-  @Integration
   void aReplicaInAnotherRegionIsShownAndPromoted() throws DocumentException {
     Design design = design(SECOND_REGION);
 
@@ -79,7 +79,6 @@ class TopologyOutputTest {
     assertThat(regionalFailover(design)).isInstanceOf(Verdict.Holds.class);
   }
 
-  @Integration
   @Test
   void anRpoBelowTheNetworkDelayIsViolated() throws DocumentException {
     Design design = design(SECOND_REGION);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ class UnsupportedEngineTest {
   }
 
   @Test
+  @Large
   void theRestIsDesignedAndTheExitStatusIsThree() throws Exception {
     Outcome outcome = design("Oracle, Redis");
 

@@ -3,7 +3,7 @@ package dev.synod.cli.design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Output names the shorthands of the requirements, not the keys that they expand to. */
+@Large
 class WrittenKeysCommandTest {
 
   @TempDir private Path folder;
@@ -61,7 +62,6 @@ class WrittenKeysCommandTest {
   }
 
   @Test
-  @Integration
   void nextStepsAndTheReportNameTheShorthandsWithTheirValues() throws IOException {
     String requirements =
         """

@@ -12,6 +12,7 @@ import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.EntryReader;
 import dev.synod.junit.hunt.result.EntryWriter;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class HuntCommandTest {
           -- -Dsynod.hunt.agent=org.pool | -Dsynod.hunt.agent: found "org.pool", expected project=
           other                 | hunt: found a second argument, expected one PROJECT
           """)
+  @Large
   void aBadOptionIsReportedBeforeTheBuild(String options, String message, @TempDir Path folder)
       throws IOException {
     Files.writeString(folder.resolve("pom.xml"), "");
@@ -70,6 +72,7 @@ class HuntCommandTest {
   }
 
   @Test
+  @Large
   void anApplicationThatWasNotCompiledIsNamedAlthoughItsNamesakeHasStarted(@TempDir Path folder)
       throws IOException {
     for (String module : List.of("a", "b")) {

@@ -6,7 +6,7 @@ import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.Synod;
 import dev.synod.cli.database.Connections;
 import dev.synod.mcp.transport.ProtocolServer.Listening;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
@@ -267,7 +267,7 @@ class AssistantQuestionsTest {
 
   @ParameterizedTest
   @MethodSource("questions")
-  @Integration
+  @Large
   void questionIsAnsweredWithWhatTheToolsSay(Question question) {
     String known = question.text() + texts;
     for (Call call : question.calls()) {

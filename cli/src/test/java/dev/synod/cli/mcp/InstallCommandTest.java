@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -110,6 +111,7 @@ class InstallCommandTest {
     "cursor, .cursor/mcp.json, .cursor/agents/distributed-systems.md, type /distributed-systems",
     "vscode, .vscode/mcp.json, .github/agents/distributed-systems.agent.md, agent in the chat"
   })
+  @Large
   void theNextStepNamesTheAgentOnlyIfItIsSynods(
       String client, String configuration, String agent, String step) throws IOException {
     write(agent, "Mine.\n");
@@ -188,6 +190,7 @@ class InstallCommandTest {
   }
 
   @Test
+  @Large
   void aDryRunShowsTheSameChangesAndASecondRunHasNone() throws IOException {
     String dry = install(ALL, "--dry-run");
     assertThat(project).isEmptyDirectory();
@@ -261,6 +264,7 @@ class InstallCommandTest {
         "'command': '${HOME}/bin/synod', 'args': ['mcp']",
         "'type': 'http', 'url': 'http://a:hunter2@localhost/mcp', 'headers': {'A': 'hunter2'}"
       })
+  @Large
   void aCustomEntryIsReplacedOnlyByForce(String members) throws IOException {
     String file = "{'mcpServers': {'synod': {'env': {'A': 'b'}, %s}}}";
     String before = file.formatted(members).replace('\'', '"');
@@ -302,6 +306,7 @@ class InstallCommandTest {
   }
 
   @Test
+  @Large
   void anEditedOrForeignFileIsReplacedOnlyByForce() throws IOException {
     install(CLAUDE);
     String current = read(SKILL);
@@ -331,6 +336,7 @@ class InstallCommandTest {
         "{'servers': {'synod': null}} | 1:23: found null, expected an object",
         "{'servers': {},~'servers': {}} | 2:1: duplicate key"
       })
+  @Large
   void anInvalidConfigurationStopsAllClients(String text, String message) throws IOException {
     write(".vscode/mcp.json", text.replace('\'', '"').replace("~", "\r\n"));
 

@@ -3,6 +3,7 @@ package dev.synod.cli.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Main;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What a client finds after an installation, by the command or as a plugin. */
 @RequiresTool("sh")
+@Essential
 class InstalledServerTest {
 
   @TempDir private Path folder;

@@ -9,6 +9,7 @@ import dev.synod.mcp.AssistantServer;
 import dev.synod.mcp.transport.ProtocolServer.Listening;
 import dev.synod.prover.pattern.Scenarios;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
@@ -85,6 +86,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void toolsWorkOverHttp() throws Exception {
     AssistantServer server = server();
     try (Listening listening = server.listen(0);
@@ -175,6 +177,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void simultaneousCallsHaveTheirOwnReports() throws Exception {
     try (Listening listening = server().listen(0);
         McpSyncClient client =
@@ -196,6 +199,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void reportOfADesignStaysWhenSomethingElseIsProven() throws Exception {
     try (Listening listening = server().listen(0);
         McpSyncClient client =
@@ -211,6 +215,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void reportOfADesignFromBeforeTheServerStays() throws Exception {
     Files.writeString(Files.createDirectories(folder.resolve("out")).resolve("design.yaml"), "");
     try (Listening listening = server().listen(0);
@@ -253,6 +258,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void promptsNameToolsAndTopicsThatExist() throws Exception {
     try (Listening listening = server().listen(0);
         McpSyncClient client =
@@ -280,6 +286,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void errorsUseTheNamesOfToolArguments() throws Exception {
     Files.writeString(folder.resolve("wrong.yaml"), "system: {name: shop}\nclasses: 7\n");
     AssistantServer server = server();
@@ -330,6 +337,7 @@ class McpCommandTest {
   }
 
   @Test
+  @Large
   void guidesAreResourcesWithDescriptions() throws Exception {
     AssistantServer server = server();
     try (Listening listening = server.listen(0);

@@ -8,6 +8,7 @@ import dev.synod.cli.mcp.tools.CommandRunner;
 import dev.synod.cli.mcp.tools.CommandRunner.Outcome;
 import dev.synod.mcp.AssistantServer;
 import dev.synod.mcp.transport.ProtocolServer.Listening;
+import dev.synod.testing.Large;
 import io.modelcontextprotocol.client.transport.HttpClientStreamableHttpTransport;
 import io.modelcontextprotocol.modern.McpSchema.CacheScope;
 import io.modelcontextprotocol.modern.McpSchema.CacheableResult;
@@ -43,6 +44,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Revision 2026-07-28, by the client of the protocol's own SDK. */
+@Large
 class StatelessClientTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -6,6 +6,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @RequiresTool("pg_ctlcluster")
+@Essential
 class MeasureCommandTest {
 
   private static final String REQUIREMENTS =

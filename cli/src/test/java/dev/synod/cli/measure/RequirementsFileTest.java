@@ -9,6 +9,7 @@ import dev.synod.design.requirements.Network.RoundTrip;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Percentiles;
 import dev.synod.inspection.timing.DiskTime;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -136,6 +137,7 @@ class RequirementsFileTest {
 
   @ParameterizedTest
   @MethodSource("layouts")
+  @Large
   void anyLayoutKeepsItsCommentsAndASecondRunAddsNothing(String text) throws Exception {
     String once = written(text, FIGURES);
 
@@ -148,6 +150,7 @@ class RequirementsFileTest {
   }
 
   @Test
+  @Large
   void eachExampleKeepsItsLines() throws Exception {
     try (Stream<Path> files = Files.walk(Synod.EXAMPLES, 2)) {
       for (Path example : files.filter(each -> each.endsWith("requirements.yaml")).toList()) {

@@ -9,6 +9,7 @@ import dev.synod.design.requirements.Network.RoundTrip;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,7 @@ class RoundTripsTest {
           --time-limit 0                                     | --time-limit: found 0s, expected 1s
           --yes                                              | databases.txt: no such file. This command takes
           """)
+  @Large
   void badOptionsGetOneClearError(String options, String error) {
     Synod.Outcome outcome = measure(options);
 

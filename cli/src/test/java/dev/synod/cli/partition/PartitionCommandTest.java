@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.terminal.Interrupt;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +42,7 @@ class PartitionCommandTest {
 
   @ParameterizedTest
   @EnumSource
+  @Large
   void everySchemeIsMeasured(PartitionScheme scheme) {
     Outcome outcome = partition(scheme, needed(scheme));
     JsonNode json = JsonMapper.shared().readTree(outcome.out());
@@ -63,6 +65,7 @@ class PartitionCommandTest {
   }
 
   @Test
+  @Large
   void resultsArePrintedAsTables() {
     Outcome outcome = partition(PartitionScheme.JUMP, "--zones", "3");
 
@@ -78,6 +81,7 @@ class PartitionCommandTest {
   }
 
   @Test
+  @Large
   void boundedRingLimitsTheLoad() {
     Outcome outcome = partition(PartitionScheme.BOUNDED, "--epsilon", "0.02", "--json");
     JsonNode json = JsonMapper.shared().readTree(outcome.out());
@@ -89,6 +93,7 @@ class PartitionCommandTest {
   }
 
   @Test
+  @Large
   void keysComeFromAFileAndFromStandardInput() throws IOException {
     byte[] text = "a\nb\na\nc\na\n".getBytes(StandardCharsets.UTF_8);
     String file = Files.write(folder.resolve("keys.txt"), text).toString();
@@ -139,6 +144,7 @@ class PartitionCommandTest {
   }
 
   @Test
+  @Large
   void commandsOfTheGuidePrintItsOutput() throws IOException {
     String prefix = "./synod partition ";
     List<String> lines = Files.readAllLines(Path.of("../docs/libraries/data-partitioning.md"));
@@ -170,6 +176,7 @@ class PartitionCommandTest {
   }
 
   @Test
+  @Large
   void reportIsWrittenToTheGivenFolder() throws IOException {
     Outcome outcome = partition(PartitionScheme.RING, "-o", folder.resolve("out").toString());
 
@@ -209,6 +216,7 @@ class PartitionCommandTest {
   }
 
   @Test
+  @Large
   void copysetsReduceTheProbabilityOfLoss() {
     Outcome random = partition(PartitionScheme.HASH, "--json");
     Outcome few = partition(PartitionScheme.HASH, "--scatter-width", "4", "--json");

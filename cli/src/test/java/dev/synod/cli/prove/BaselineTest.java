@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Large
 class BaselineTest {
 
   @TempDir private Path folder;
@@ -38,7 +39,6 @@ class BaselineTest {
   }
 
   @Test
-  @Integration
   void theSamePatternWastesNoMore() throws IOException {
     assertNoMoreWaste("saga --seeds 2");
   }

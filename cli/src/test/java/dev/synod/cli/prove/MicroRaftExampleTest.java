@@ -7,7 +7,7 @@ import dev.synod.cli.Synod.Outcome;
 import dev.synod.core.evidence.Counterexample;
 import dev.synod.prover.proof.CounterexampleSearch;
 import dev.synod.prover.run.Run;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +25,7 @@ import picocli.CommandLine;
  * Finds the bugs of the published MicroRaft 0.7 that the lab's README lists. The suite runs only
  * the failing seeds, and the soak test searches for them.
  */
+@Large
 class MicroRaftExampleTest {
 
   private static final String CATCH_UP = "--nodes 3";
@@ -69,7 +70,6 @@ class MicroRaftExampleTest {
   }
 
   @Test
-  @Integration
   void writesStopAfterElectionsWithAFullLog() {
     assertThat(violation(FULL_LOG, 4))
         .contains(
@@ -79,19 +79,16 @@ class MicroRaftExampleTest {
   }
 
   @Test
-  @Integration
   void preVotesNeverElectALeaderIfTheMostRecentLogHasTheLowestTerm() {
     assertThat(violation(PRE_VOTE, 1351)).contains("leader null", "Rejecting PreVoteRequest");
   }
 
   @Test
-  @Integration
   void leaderCountsAnAcknowledgmentFromAnEarlierTerm() {
     assertThat(violation(STALE_RESPONSE, 127)).contains("Cannot decrement next index");
   }
 
   @Test
-  @Integration
   void controlWithoutSnapshotsAndPartitionsHolds() {
     Outcome outcome = ExampleJar.prove(jar, "microraft " + CONTROL + " --seeds 30");
 

@@ -2,6 +2,7 @@ package dev.synod.cli.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
@@ -42,6 +43,7 @@ class MicroRaftFullLogTest {
   private static final int SNAPSHOT_EVERY = RaftConfig.DEFAULT_COMMIT_COUNT_TO_TAKE_SNAPSHOT;
 
   @Test
+  @Large
   void writesNeverResumeIfElectionsFillTheLogJustBeforeASnapshot() {
     CompletableFuture<?> write = writeAnHourAfterAnOutageAt(2 * SNAPSHOT_EVERY - 1);
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The template, built as the guide says, with mistakes that people make. */
+@Large
+@Essential
 class OwnProtocolTest {
 
   private static final Path TEMPLATE = Synod.EXAMPLES.resolve("own-protocol");

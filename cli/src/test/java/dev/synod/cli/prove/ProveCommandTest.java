@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +51,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void resultsDoNotDependOnTheNumberOfWorkers() throws IOException {
     Outcome alone = prove("--seeds 12 --workers 1");
     String page = Files.readString(folder.resolve("out/report.html"));
@@ -60,6 +61,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void jsonHasTheSameVerdicts() {
     Outcome people = prove("--seeds 20 --nodes 3");
     JsonNode evidence = evidence(prove("--seeds 20 --nodes 3 --json"));
@@ -76,6 +78,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void noFaultsOccurWithoutFaults() {
     Outcome calm = prove("--seeds 1 --faults none");
     assertThat(calm.out())
@@ -88,6 +91,7 @@ class ProveCommandTest {
   // ---- how long
 
   @Test
+  @Large
   void timedCampaignEqualsOneOfAsManySeeds() {
     Outcome timed = prove("--seconds 1 --workers 1 --json");
 
@@ -96,6 +100,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void seedsEndACampaignBeforeItsTime() {
     assertThat(prove("--seeds 3 --seconds 100000").out().replaceAll("\\s+", " "))
         .contains(" 3 seeds starting at 0")
@@ -108,6 +113,7 @@ class ProveCommandTest {
   // ---- shards and results
 
   @Test
+  @Large
   void mergedShardsEqualTheWholeCampaign() throws IOException {
     String files = "";
     for (int shard = 1; shard <= 3; shard++) {
@@ -133,6 +139,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void finishedCampaignIsNotRepeated() throws IOException {
     Outcome first = prove("--seeds 5 --results " + file("kept"));
     String kept = Files.readString(folder.resolve("kept"));
@@ -143,6 +150,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void interruptedCampaignContinues() throws IOException {
     Outcome whole = prove("--seeds 20 --results " + file("whole"));
     Files.writeString(
@@ -157,6 +165,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void resultsOfAnotherCampaignAreRefusedAndKept() throws IOException {
     prove("--seeds 2 --results " + file("kept"));
     String kept = Files.readString(folder.resolve("kept"));
@@ -180,6 +189,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void resultsOfAnotherBuildAreRefusedAndKept() throws IOException {
     prove("--seeds 2 --results " + file("kept"));
     String kept = Files.readString(folder.resolve("kept"));
@@ -202,7 +212,7 @@ class ProveCommandTest {
   // ---- what was exercised
 
   @Test
-  @Integration
+  @Large
   void activityIsReported() {
     Outcome people = prove("--seeds 40");
     JsonNode evidence = evidence(prove("--seeds 40 --json"));
@@ -219,6 +229,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void plannedFaultsWithoutEffectAreReported() {
     Outcome people = prove("--seeds 2 --faults full-disk=100 --nodes 1");
     JsonNode evidence = evidence(prove("--seeds 2 --faults full-disk=100 --nodes 1 --json"));
@@ -246,6 +257,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void knownBugIsFoundShrunkAndReplayed() {
     Outcome outcome = prove("--mutant votes-twice --seeds 500");
 
@@ -262,6 +274,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void jsonHasTheCounterexampleWhoseSeedHoldsWithoutTheBug() {
     Outcome outcome = prove("--mutant votes-twice --seeds 500 --json");
 
@@ -274,6 +287,7 @@ class ProveCommandTest {
   }
 
   @Test
+  @Large
   void mutationScoreNamesTheViolatedGuarantee() {
     Outcome outcome =
         Synod.run("prove", "raft", "--mutations", "--mutant", "votes-twice", "--json");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +39,7 @@ class ProvePatternTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lock", "election", "idempotency"})
+  @Large
   void guaranteesHoldOnALinearizableStore(String pattern) throws IOException {
     Outcome outcome = prove(pattern + " --seeds 30");
 
@@ -57,6 +58,7 @@ class ProvePatternTest {
     "limits --seed 0, useful-work, progress",
     "limits --seed 1, rate-kept, useful-work",
   })
+  @Large
   void aGuaranteeThatNoSeedTriesIsNotShownAsHolding(String arguments, String tried, String other) {
     Outcome outcome = prove(arguments);
 
@@ -81,7 +83,7 @@ class ProvePatternTest {
     assertWitness("lock", "guarded-exclusion", "one-holder");
   }
 
-  @Integration
+  @Large
   @ParameterizedTest
   @CsvSource({
     "election, guarded-exclusion, one-leader",
@@ -115,6 +117,7 @@ class ProvePatternTest {
   }
 
   @Test
+  @Large
   void replayPrintsATraceWithFaults() {
     String replay = replay();
     Outcome outcome = prove(replay);
@@ -128,6 +131,7 @@ class ProvePatternTest {
   }
 
   @Test
+  @Large
   void jsonHasVerdictsAndTraces() {
     Outcome outcome = prove(replay() + " --json");
     JsonNode node = JsonMapper.shared().readTree(outcome.out());
@@ -141,6 +145,7 @@ class ProvePatternTest {
   }
 
   @Test
+  @Large
   void knownBugIsSimulated() {
     Outcome outcome = prove("lock --mutant deletes-on-release --seeds 10");
 
@@ -166,6 +171,7 @@ class ProvePatternTest {
         "raft --store async|--store cannot be used with raft",
         "queue|prove: unknown target \"queue\"; expected one of raft, paxos, zab, pbft",
       })
+  @Large
   void badOptionsAreRefused(String arguments, String error) {
     Outcome outcome = prove(arguments);
 
@@ -175,6 +181,7 @@ class ProvePatternTest {
 
   @ParameterizedTest
   @CsvSource({"lock, own-claim", "saga, no-person-for-absences", "calls, retry-after"})
+  @Large
   void aGuaranteeAboutAFaultIsUnknownInASeedWithoutThatFault(String pattern, String guarantee) {
     assertThat(
             IntStream.range(0, 20)

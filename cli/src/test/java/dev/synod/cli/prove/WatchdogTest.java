@@ -17,6 +17,7 @@ import dev.synod.prover.run.Run;
 import dev.synod.prover.scenario.Scenario;
 import dev.synod.prover.scenario.SwarmScenario;
 import dev.synod.simulator.fault.FaultMix;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,7 @@ class WatchdogTest {
   }
 
   @Test
+  @Large
   void stepThatComputesForEverIsShownWithItsStack() {
     assertHangsIn("computes", this::computes);
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
 import dev.synod.cli.terminal.BadInputException;
+import dev.synod.testing.Large;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,7 @@ class BadQuorumOptionsTest {
             + " not negative, but is -1.0",
         "a+b --read-fraction 0.5,0.5" + " | --read-fraction: duplicate fraction 0.5",
       })
+  @Large
   void brokenOptions(String options, String message) {
     assertRefused(message, ("quorum " + options).strip().split(" ", -1));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.Synod.Outcome;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ class QuorumCommandTest {
   }
 
   @Test
+  @Large
   void missingExpressionIsTheIntersectingOne() {
     assertThat(json("--reads a*b").get("writes").stringValue()).isEqualTo("a + b");
     assertThat(json("--writes a*b").get("reads").stringValue()).isEqualTo("a + b");

@@ -3,6 +3,7 @@ package dev.synod.cli.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Large
 class ExistingSystemOptionsTest {
 
   @ParameterizedTest

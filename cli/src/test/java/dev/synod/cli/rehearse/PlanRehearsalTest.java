@@ -3,6 +3,7 @@ package dev.synod.cli.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class PlanRehearsalTest {
 
   private static void prepare(Path folder, String facts, String schema) throws IOException {

@@ -6,12 +6,14 @@ import dev.synod.cli.Synod;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.rehearsal.RehearsalPlan;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class RehearsalFolderTest {
 
   @TempDir private Path directory;

@@ -19,6 +19,7 @@ import dev.synod.design.rehearsal.RehearsalResult.Pause;
 import dev.synod.design.rehearsal.RehearsalResult.Target;
 import dev.synod.design.rehearsal.RehearsalResult.Verdict;
 import dev.synod.pages.design.RehearsalParts;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,7 @@ class RehearsalVerdictsTest {
   }
 
   @Test
+  @Large
   void aViolationLeadsThePageWhichKeepsItsSimulation(@TempDir Path folder) throws Exception {
     Path out = folder.resolve("out");
     Synod.run("design", Synod.idleExample(folder), "-o", out.toString(), "--prove", "--seeds", "1");

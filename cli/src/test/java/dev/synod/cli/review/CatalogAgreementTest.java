@@ -20,7 +20,7 @@ import dev.synod.design.document.YamlNode;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,12 +60,13 @@ class CatalogAgreementTest {
 
   @ParameterizedTest
   @MethodSource("ids")
-  @Integration
+  @Large
   void designAndReviewAgree(String id) throws IOException, DocumentException {
     assertAgreement(id);
   }
 
   @Test
+  @Large
   void dynamodbHasOneFailoverTime() throws IOException, DocumentException {
     assertAgreement("dynamodb");
 
@@ -76,6 +77,7 @@ class CatalogAgreementTest {
   }
 
   @Test
+  @Large
   void aGlobalTableRecoversWithoutAnOperatorOnlyIfTheLastWriteMayWin() throws Exception {
     assertAgreement("dynamodb-global");
 
@@ -93,6 +95,7 @@ class CatalogAgreementTest {
   }
 
   @Test
+  @Large
   void theLossOfSentinelIsKnownOnlyIfACutOffPrimaryStopsWriting() throws Exception {
     JsonNode entry = ENTRIES.path("redis-sentinel");
     requirements("redis-sentinel", entry.path("data").asString());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.review.findings.Settings;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void theReportOpensWithEveryProbableStore() throws IOException {
     write("staging/db.yaml", CLUSTER);
     write("prod/orders.yaml", UNSUPPORTED);
@@ -80,6 +82,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void anUnjudgedProductionStorePassesAGateOnlyIfItIsAcceptedAsSuch() throws IOException {
     write("db.yaml", CLUSTER);
     write("orders.yaml", UNSUPPORTED);
@@ -126,6 +129,7 @@ class CoverageTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "Error: no plan file", "{\"format_version\": \"1.2\", \"planned_values\": {"})
+  @Large
   void whatAFailedExportLeavesDoesNotPassAGate(String plan) throws IOException {
     write("db.yaml", CLUSTER);
     write("prod-plan.json", plan);
@@ -138,6 +142,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void everyUnreadableFileIsListedIfNothingCouldBeRead() throws IOException {
     for (int i = 0; i < 25; i++) {
       write("db" + i + ".yaml", CLUSTER + "\tbroken: true");
@@ -150,6 +155,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void aFormatIsRecognizedByItsStructureAndNotByAWord() throws IOException {
     write(
         "export.json",
@@ -167,6 +173,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void developmentContainersTakeOneLineAndHideNoUnjudgedStore() throws IOException {
     write(".devcontainer/compose.yaml", COMPOSE);
     write("compose.test.yaml", COMPOSE);
@@ -181,6 +188,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void aComposeFileThatMayRunInProductionIsReviewed() throws IOException {
     write("pom.xml", "");
     Path named = write("compose.dev.yaml", COMPOSE);
@@ -208,6 +216,7 @@ class CoverageTest {
           compose.yaml | app: {build: ., restart: always} | a.yaml | Resources: {L: {Type: AWS::DynamoDB::Table}}
           hosts/ci/compose.yaml | drone: {image: drone, restart: always} | |
           """)
+  @Large
   void aComposeFileWithSignsOfADeploymentIsNotLeftOut(
       String file, String service, String other, String text) throws IOException {
     write("pom.xml", "");
@@ -222,6 +231,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void aComposeFileThatBuildsIsLeftOutIfItsEngineIsDeployedOtherwise() throws IOException {
     write("pom.xml", "");
     write("compose.yaml", COMPOSE + "  app: {build: ., restart: always}\n");
@@ -249,6 +259,7 @@ class CoverageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"text", "markdown", "json", "sarif"})
+  @Large
   void everyFormatStatesWhatASafeResultAssumes(String format) throws IOException {
     write(
         "stack.yaml",
@@ -282,6 +293,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void aTypicalReportFitsOnAScreenAndShowsTheWorstFirst() throws IOException {
     for (int i = 1; i <= 6; i++) {
       write("db" + i + ".yaml", CLUSTER.replace("main", "db" + i).replace(": 3", ": " + i));
@@ -294,6 +306,7 @@ class CoverageTest {
   }
 
   @Test
+  @Large
   void aLongTableFoldsEqualRowsButKeepsProductionApart() throws IOException {
     for (String environment : List.of("prod", "staging", "dev")) {
       write(

@@ -11,7 +11,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The rules for existing systems must agree with the search that chooses a design. */
 @Scaled
+@Large
 class DesignReviewPropertyTest {
 
   private static final List<String> ENGINES =
@@ -53,7 +54,6 @@ class DesignReviewPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @Integration
   void aFeasibleDesignViolatesNoRequirement(int seed) throws IOException, DocumentException {
     SplittableRandom random = new SplittableRandom(seed);
     String engine = ENGINES.get(seed % ENGINES.size());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.review.findings.Settings;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +55,7 @@ class DevelopmentContainersTest {
         "infra/main.tf|module \"database\" { source = \"a/database/aws\" }",
         "config/postgresql.conf|wal_level = replica\nmax_connections = 100\nshared_buffers = 1GB"
       })
+  @Large
   void neitherAnUnknownEngineNorAServerFileReplacesAContainer(String other) throws IOException {
     repository.write("compose.yaml", BUILDS);
     repository.write(other.split("\\|", 2)[0], other.split("\\|", 2)[1]);
@@ -113,6 +115,7 @@ class DevelopmentContainersTest {
         "environment: {POSTGRES_PASSWORD: 'yourStrong(!)Password'}",
         "volumes: ['./data:/var/lib/postgresql', '/etc/localtime:/etc/localtime']"
       })
+  @Large
   void theUsualFileOfADeveloperTakesOneLine(String setting) throws IOException {
     repository.write("compose.yaml", PUBLISHED.formatted(setting));
 
@@ -131,6 +134,7 @@ class DevelopmentContainersTest {
         "env_file: [db.env]",
         "volumes: ['/srv/shop:/var/lib/postgresql']"
       })
+  @Large
   void aMissingRestartPolicyDoesNotOutweighSignsOfAServer(String setting) throws IOException {
     repository.write("compose.yaml", PUBLISHED.formatted(setting));
 

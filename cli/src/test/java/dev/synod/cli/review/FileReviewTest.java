@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.review.findings.Settings;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,6 +67,7 @@ class FileReviewTest {
   }
 
   @Test
+  @Large
   void risksFailOnlyOnRequestOrWithRequirements() throws IOException {
     write("db.yaml", CLUSTER);
     assertThat(review().status()).isEqualTo(ExitStatus.DONE);
@@ -82,6 +84,7 @@ class FileReviewTest {
   }
 
   @Test
+  @Large
   void aDataClassThatCouldBeInASafeOrAnUnsafeStoreIsUnknown() throws IOException {
     write("db.yaml", SAFE + "---\n" + CLUSTER.replace("main", "other"));
     write("requirements.yaml", REQUIREMENTS);
@@ -108,6 +111,7 @@ class FileReviewTest {
   }
 
   @Test
+  @Large
   void aFindingIsAcceptedWithAReasonUntilADate() throws IOException {
     write("db.yaml", CLUSTER);
     write(
@@ -129,6 +133,7 @@ class FileReviewTest {
   }
 
   @Test
+  @Large
   void theWayInWhichAFileWasSavedDoesNotChangeTheResult() throws IOException {
     write("db.yaml", CLUSTER);
     JsonNode expected = json("json").at("/stores/0/failures");
@@ -165,6 +170,7 @@ class FileReviewTest {
   }
 
   @Test
+  @Large
   void noFormatOrErrorPrintsASecret() throws IOException {
     write("db.yaml", CLUSTER);
     write("broken.yaml", CLUSTER + "  password: *hunter2");
@@ -248,6 +254,7 @@ spec: {schedule: "0 0 0 * * *", cluster: {name: main}}
   }
 
   @Test
+  @Large
   void equalResultsArePrintedOnceButListedPerStoreForPrograms() throws IOException {
     write(
         "terraform.tfstate",
@@ -275,6 +282,7 @@ spec: {schedule: "0 0 0 * * *", cluster: {name: main}}
   }
 
   @Test
+  @Large
   void aCommentFitsIntoAPullRequest() throws IOException {
     write(
         "db.yaml",

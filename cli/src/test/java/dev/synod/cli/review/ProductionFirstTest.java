@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ class ProductionFirstTest {
           infra/compose.yaml | {db: {image: postgres}}
           roles/wiki/files/compose.yaml | {db: {image: postgres}}
           """)
+  @Large
   void containersThatMayBeDeployedAreReviewedBesideOtherStores(String file, String services)
       throws IOException {
     write("infra/main.tf", MISSING);
@@ -73,6 +75,7 @@ class ProductionFirstTest {
   }
 
   @Test
+  @Large
   void findingsAreOrderedByHowSurelyTheirStoreIsProduction() throws IOException {
     write("compose.yaml", COMPOSE);
     write("shared/main.tf", TABLE.formatted("shared"));
@@ -138,6 +141,7 @@ class ProductionFirstTest {
   }
 
   @Test
+  @Large
   void aLargeRepositoryFitsOnAScreenWithItsMissingTimeouts() throws IOException {
     write("compose.yaml", COMPOSE);
     for (int i = 0; i < 40; i++) {

@@ -3,6 +3,7 @@ package dev.synod.cli.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class StoreOwnershipTest {
   }
 
   @Test
+  @Large
   void aRiskInADockerfileIsLeftOutOnlyWithItsContainer() throws IOException {
     String compose = "services: {db: {build: db, volumes: ['data:/var/lib/postgresql/data']}}";
     write("db/Dockerfile", "FROM postgres:18\n");

@@ -6,6 +6,7 @@ import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.review.application.rules.Fault;
 import dev.synod.review.findings.Settings;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ class SuspicionsInReviewTest {
   }
 
   @Test
+  @Large
   void everyFormatHasThePathTheTriggerAndTheWayToConfirm() {
     for (String format : List.of("text", "markdown", "json", "sarif")) {
       assertThat(repository.review("--format", format).out())
@@ -64,6 +66,7 @@ class SuspicionsInReviewTest {
   }
 
   @Test
+  @Large
   void sourceDoesNotChangeAGateOnInfrastructure() throws IOException {
     repository.write("src/main/java/Broken.java", "class {");
     assertThat(status()).isEqualTo(ExitStatus.DONE);
@@ -80,6 +83,7 @@ class SuspicionsInReviewTest {
   }
 
   @Test
+  @Large
   void anAcceptanceMustNameTheRuleOrTheSubject() throws IOException {
     accept("*");
     assertThat(status(GATE)).isEqualTo(ExitStatus.VIOLATED);
@@ -92,6 +96,7 @@ class SuspicionsInReviewTest {
   }
 
   @Test
+  @Large
   void unreadSourceFailsItsGateUntilItIsAccepted() throws IOException {
     Files.writeString(loans, LOANS.replace("kafka.send(\"lent\", id);", ""));
     assertThat(status(GATE)).isEqualTo(ExitStatus.DONE);

@@ -3,6 +3,7 @@ package dev.synod.cli.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,7 @@ class UnseenDeploymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"apps/shop", "apps", ".", "'apps/{{name}}'", "'{{path}}'"})
+  @Large
   void aStoreBehindAPluginHasResultsButPassesNoGate(String path) throws IOException {
     repository.write("apps/shop/db.yaml", CLUSTER.formatted("main"));
     repository.write("a.yaml", APPLICATION.formatted("path: " + path + ", plugin: {}"));
@@ -68,6 +70,7 @@ class UnseenDeploymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"db", "other"})
+  @Large
   void aConditionalSourceIsReadOnlyIfItsBranchesNameOneModule(String remote) throws IOException {
     repository.write("modules/db/main.tf", TABLE.formatted(""));
     repository.write(
@@ -108,6 +111,7 @@ class UnseenDeploymentsTest {
   }
 
   @Test
+  @Large
   void aChartBehindAPluginIsNotJudged() throws IOException {
     String chart = "chart: postgresql, repoURL: 'https://charts.bitnami.com/bitnami'";
     repository.write("a.yaml", APPLICATION.formatted(chart));
@@ -120,6 +124,7 @@ class UnseenDeploymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"text", "markdown", "json", "sarif"})
+  @Large
   void aManifestThatNothingListsMayNotBeDeployed(String format) throws IOException {
     repository.write("apps/old/db.yaml", CLUSTER.formatted("old"));
     repository.write("apps/kustomization.yaml", "resources: [old/db.yaml]");
@@ -212,6 +217,7 @@ class UnseenDeploymentsTest {
           argo | path: platform, repoURL: 'https://example.com/a.git'
           flux | ./platform
           """)
+  @Large
   void whatIsRemoteMayContainStoresAndFailsAStrictReview(String file, String text)
       throws IOException {
     repository.write("main.tf", TABLE.formatted(""));

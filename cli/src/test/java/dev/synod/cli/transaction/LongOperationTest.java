@@ -20,6 +20,7 @@ import dev.synod.patterns.task.TaskFilter;
 import dev.synod.patterns.task.TaskOperator;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
 /** Bulk actions on many tasks: their sessions, failures, interrupts and progress. */
+@Large
 class LongOperationTest {
 
   private static final int TASKS = 120;

@@ -20,6 +20,8 @@ import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -36,6 +38,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Pauses, priorities, failing tasks and recurring tasks in the {@code task} command. */
+@Large
+@Essential
 class QueueCommandTest {
 
   private static final Duration LEASE = Duration.ofMinutes(5);

@@ -13,6 +13,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +54,7 @@ class RequestCommandTest {
   }
 
   @Test
+  @Large
   void anOpenRequestIsListedAndFreed() {
     String key = IdempotencyKeyGenerator.storeKey(SCOPE, KEY);
     Synod.Outcome listed = request("list");
@@ -77,6 +79,7 @@ class RequestCommandTest {
   }
 
   @Test
+  @Large
   void anUnreadableRequestIsNotFreed() throws InterruptedException {
     String key = IdempotencyKeyGenerator.storeKey(SCOPE, new IdempotencyKey("of version 7"));
     Duration day = Duration.ofDays(1);

@@ -12,6 +12,8 @@ import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Essential
 class SagaCommandTest {
 
   private static final String KEY = "saga/checkout/order-17";
@@ -65,6 +68,7 @@ class SagaCommandTest {
   }
 
   @Test
+  @Large
   void parkedSagaIsListedAndRetried() {
     Synod.Outcome listed = saga("list");
     assertThat(listed.out()).as(listed.err()).contains(KEY, "letter", "no\\u001b[31m paper");
@@ -80,6 +84,7 @@ class SagaCommandTest {
   }
 
   @Test
+  @Large
   void manyAreDecidedByStepAndReason() {
     assertThat(saga("list", "--step", "card").out())
         .isEqualTo("No sagas require operator action.\n");
@@ -120,6 +125,7 @@ class SagaCommandTest {
   }
 
   @Test
+  @Large
   void anInvalidKeyOrNameIsBadInput() {
     for (String text : List.of("a\tb", "x".repeat(600))) {
       assertThat(

@@ -17,6 +17,7 @@ import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Large
 class SagaSignalTest {
 
   private static final String KEY = "saga/order/17";

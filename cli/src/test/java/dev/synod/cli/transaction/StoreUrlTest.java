@@ -7,6 +7,7 @@ import dev.synod.cli.Synod;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.stores.postgres.PostgresTaskSchema;
+import dev.synod.testing.Large;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 class StoreUrlTest {
 
   @Test
+  @Large
   void plainAndJdbcUrlsReachTheSameDatabase() throws Exception {
     PostgresDatabase database = PostgresServer.unforced().newDatabase();
     PostgresTaskSchema.create(StoreUrl.store(database.url(), Map.of()).dataSource());

@@ -18,6 +18,8 @@ import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.time.Duration;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Essential
 class TaskCommandTest {
 
   private static final Schema JOBS = Schema.named("jobs");
@@ -120,6 +123,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void deadLettersAreResolvedOnH2() throws Exception {
     DataSource database = h2();
     operate(() -> create(database));
@@ -171,6 +175,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void aTruncatedListSaysHowToContinue() throws Exception {
     fill(create(h2()));
     JsonNode page = json("list", "mail", "--limit", "2");
@@ -201,6 +206,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void everyActionOnAMisspelledQueueGivesAHint() throws Exception {
     fill(create(h2()));
     String hint = "No tasks are stored in queue \"mial\". Did you mean \"mail\"?";
@@ -223,6 +229,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void anActionIsRejectedIfTheTaskHasChangedOrEnded() throws Exception {
     fill(create(h2()));
     String token = json("show", "mail", "first").get("token").asString();
@@ -262,6 +269,7 @@ class TaskCommandTest {
         "list mail --limit 0 | task list: --limit: found 0, expected 1 to",
         "list mail --blocking --state waiting | task list: --blocking selects dead letters",
       })
+  @Large
   void badArgumentsAreRejectedBeforeTheDatabaseIsOpened(String arguments, String message) {
     assertThat(error(arguments.split(" ", -1))).startsWith("synod: " + message);
   }
@@ -275,6 +283,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void aTaskWhoseWorkerHasCrashedCanBeCanceled() throws Exception {
     try (TaskStore store = create(h2())) {
       Tasks<Mail> mails = TaskQueues.over(store).of("mail", Mail.class);

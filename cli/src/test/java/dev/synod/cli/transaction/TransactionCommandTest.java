@@ -16,6 +16,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.jdbc.Schema;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +79,7 @@ class TransactionCommandTest {
   }
 
   @Test
+  @Large
   void transactionInDoubtIsListedAndDecidedOnce() {
     assertThat(transaction("list")).startsWith("0 ").contains("orders", "stock", "120", "none");
 
@@ -95,6 +97,7 @@ class TransactionCommandTest {
   }
 
   @Test
+  @Large
   void aDecisionIsRecordedInTheNamedSchema() {
     JdbcDataSource database = new JdbcDataSource();
     database.setURL("jdbc:h2:file:" + folder.resolve("store") + ";WRITE_DELAY=0");

@@ -2,6 +2,7 @@ package dev.synod.core.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ class SqlShapeTest {
           select id from final table (insert into a (x, y) values (1, 2)) | INSERT a
           delete x from a x join b on x.id = b.id | DELETE a b
           """)
+  @Large
   void findsTheVerbAndTheTables(String sql, String expected) {
     SqlShape shape = only(sql);
 

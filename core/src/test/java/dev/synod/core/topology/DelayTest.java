@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class DelayTest {
           quantiles(0, 1e6, 0.5, 2e6, 0.99, 9e6, 1, 40e6));
 
   @Test
+  @Large
   void twoWaysOfAMeasuredRoundTripHaveItsMinimumMeanAndDeviation() {
     Delay way = Delay.ofRoundTrip(70, 71.5, 2.2);
     assertThat(2 * way.minimumNanos()).isCloseTo(70e6, within(1.0));
@@ -54,6 +56,7 @@ class DelayTest {
   }
 
   @Test
+  @Large
   void theMeanIsTheAverageOfTheQuantiles() {
     for (Delay delay : ALL) {
       double sum = 0;

@@ -18,7 +18,7 @@ import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Region;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -166,7 +166,7 @@ class AdvisorTest {
     assertThat(orders.pacelc().elseWriteMs().value()).isPositive();
   }
 
-  @Integration
+  @Large
   @Test
   void threeFailuresNeedSevenVoters() throws Exception {
     Design design =
@@ -184,6 +184,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void goalsCountInTheirOrder() throws Exception {
     // The slowest of three disks of five is sooner done than the second of three.
     String text =
@@ -217,6 +218,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void anAssumptionTellsWhetherTheDecisionRestsOnIt() throws Exception {
     String text =
         Files.readString(Path.of("../../examples/one-region/requirements.yaml"))
@@ -236,6 +238,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void numbersThatAreBuiltInAreAssumptionsWithTheirSource() throws Exception {
     Design design =
         Advisor.advise(
@@ -313,6 +316,7 @@ class AdvisorTest {
    * The fastest two of three disks are sooner done than one: a quorum must not seem to save time.
    */
   @Test
+  @Large
   void consistencyNeverCostsLessThanNothing() throws Exception {
     for (String example : List.of("shop", "one-region", "asymmetric")) {
       for (ClassDesign each : Examples.design(example).classes()) {
@@ -328,6 +332,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void withoutABoundOnClocksReadsAskAQuorum() throws Exception {
     Design design = Advisor.advise(Examples.read(oneRegion() + WITH_ELECTIONS), "test");
     ClassDesign stock = design.classes().getFirst();
@@ -342,6 +347,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void aSlowDiskMakesElectionsWait() throws Exception {
     String slow = oneRegion().replace("p99: 8", "p99: 80").replaceAll("(?m)^    slo.*\n", "");
     Design design = Advisor.advise(Examples.read(slow + WITH_ELECTIONS), "test");
@@ -351,6 +357,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void assumptionsAreListedWhenNumbersAreMissing() throws Exception {
     Design design =
         Advisor.advise(
@@ -369,7 +376,7 @@ class AdvisorTest {
 
   @Scaled
   @Test
-  @Integration
+  @Large
   void sameRequirementsSameBytesAndTheDocumentStandsAlone() throws Exception {
     for (String name : Examples.NAMES.subList(0, Cases.of(3, Examples.NAMES.size()))) {
       Design design = Examples.design(name);
@@ -382,6 +389,7 @@ class AdvisorTest {
   }
 
   @Test
+  @Large
   void theLeaderIsWhereMessagesAreQuickInBothDirections() throws Exception {
     // What leaves c is slow, so c does not lead.
     ClassDesign register = Examples.design("asymmetric").classes().getFirst();

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Formatting;
 import dev.synod.design.architecture.KnownGap;
+import dev.synod.testing.Large;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,7 @@ class CaveatsTest {
   }
 
   @Test
+  @Large
   void aKnownGapThatContradictsARequirementIsOneWarning() throws Exception {
     String keys = "reads: 400, writes: 60, never: [lost, down]";
     Design galera = design("machines", "MariaDB", keys);
@@ -49,6 +51,7 @@ class CaveatsTest {
   }
 
   @Test
+  @Large
   void theCostOfRejectingConcurrentWritesIsWhatLastWriteWinsSaves() throws Exception {
     Design rejecting = Examples.compare(Examples.read(text("managed", "DynamoDB", ORDERS)));
     Design overwriting = design("managed", "DynamoDB", ORDERS + ", conflict: lww");
@@ -64,6 +67,7 @@ class CaveatsTest {
   }
 
   @Test
+  @Large
   void anSlaMeetsATargetThatAssumedNodeFailuresWouldMiss() throws Exception {
     String target = ORDERS + ", slo: {availability: %s}";
     String text = text("managed", "DynamoDB", target.formatted("0.9999"));
@@ -83,6 +87,7 @@ class CaveatsTest {
   }
 
   @Test
+  @Large
   void largeDataNeedsOtherBackupsAndPartitions() throws Exception {
     String keys = "reads: 100, writes: 10, expiresAfter: 180d, storageGb: ";
 
@@ -93,6 +98,7 @@ class CaveatsTest {
   }
 
   @Test
+  @Large
   void readReplicasThatCostMoreThanALargerPrimaryAreARejectedAlternative() throws Exception {
     String keys = "reads: 25k, writes: 8k, storageGb: 1500, staleness: {maxMs: 2s}, never: [lost]";
     String text = text("managed", "MySQL", keys).replace("us-east-1", "asia-southeast2");

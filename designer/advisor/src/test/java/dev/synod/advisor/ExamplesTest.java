@@ -14,6 +14,7 @@ import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.OperationDesign;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Large
   void anErpHasAPrimaryAndStandbysInBothDataCentres() throws Exception {
     Design design = design("two-data-centres");
 
@@ -91,6 +93,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Large
   void seatsHaveOneLeaderAndTheirMapIsReadNearby() throws Exception {
     Design design = design("booking");
     ClassDesign seats = dataClass(design, "seats");
@@ -106,6 +109,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Large
   void personalDataStayWhereTheyBelongAndTheCatalogueIsEverywhere() throws Exception {
     Design design = design("residency");
 

@@ -15,7 +15,7 @@ import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.NamedQuantity;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -107,6 +107,7 @@ class KeptOrRefusedTest {
   // ---- what is asked for
 
   @Test
+  @Large
   void anOperationThatChangesDataKeepsTheConsistencyThatItAsksFor() throws Exception {
     String seats =
         """
@@ -129,6 +130,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void theSideWithMoreRegionsGoesOnWhereThatIsAskedFor() throws Exception {
     for (String failures : List.of("0", "1")) {
       ClassDesign ledger =
@@ -165,7 +167,7 @@ class KeptOrRefusedTest {
         .contains("tolerance of 2 failed nodes", "best achievable", "is 1 node");
   }
 
-  @Integration
+  @Large
   @Test
   void copiesThatReturnOldValuesAnswerOnlyWhatMayBeAsOld() throws Exception {
     String seats =
@@ -192,6 +194,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void anEngineThatElectsTooSlowlyIsNotChosen() throws Exception {
     String team = "durability: {rtoSeconds: {zone: %s}}\nengines: {have: [mongodb]}";
 
@@ -246,6 +249,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void coordinationServicesHoldLittleDataOfTeamsThatRunThem() throws Exception {
     for (String engine : List.of("etcd", "ZooKeeper")) {
       String have = "storageGb: %s\nengines: {have: [" + engine + "]}";
@@ -288,7 +292,7 @@ class KeptOrRefusedTest {
 
   // ---- conflicts
 
-  @Integration
+  @Large
   @Test
   void theValuesThatConflictsNameWork() throws Exception {
     String slow = "nodes: {readsPerSecond: 1000, writesPerSecond: 500}\n";
@@ -321,6 +325,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void whereOneChangeIsNotEnoughAllThatAreNeededAreNamed() throws Exception {
     String text =
         TWO_ROOMS + LEDGER.formatted("durability: {nodeFailures: 2, rtoSeconds: {region: 60}}");
@@ -334,6 +339,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void aConflictNamesWhereCopiesMustStay() throws Exception {
     Conflict conflict =
         refused(
@@ -357,6 +363,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void theLeastBillIsTheLeast() throws Exception {
     String classes =
         LEDGER.formatted(
@@ -382,6 +389,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void aShareForEachRegionNeedsNoOrderOfChanges() throws Exception {
     ClassDesign stock =
         feasible(

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class NamedProductsTest {
           MariaDB, ProxySQL 2.7       | MariaDB    | your installation of ProxySQL
           Redis Sentinel              | Redis      | your installation of Redis Sentinel
           """)
+  @Large
   void aVersionOrACompanionGivesTheDesignOfItsEngineWithANote(
       String have, String engine, String note) throws Exception {
     Design design = design(have, "");
@@ -61,11 +63,13 @@ class NamedProductsTest {
   }
 
   @Test
+  @Large
   void theVersionOfTheFilesNeedsNoNote() throws Exception {
     assertThat(notes(design("postgres17.4, Kafka 3.7", ""))).isEmpty();
   }
 
   @Test
+  @Large
   void theEngineOfADataClassMayHaveAVersion() throws Exception {
     Design design = design("", ", engine: MongoDB 7.x");
 

@@ -16,6 +16,7 @@ import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.OperationDesign;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
 import dev.synod.design.architecture.Predicted;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +102,7 @@ class PracticeTest {
 
   /** They elect who takes the place of a lost one. A column beside the key is on other servers. */
   @Test
+  @Large
   void redisClusterHasItsPrimariesInThreeZonesAndNoUniqueColumns() throws Exception {
     String system =
         """
@@ -134,6 +136,7 @@ class PracticeTest {
 
   /** Only a write brings the server that answers up to date for certain. */
   @Test
+  @Large
   void theLatestValueOfZooKeeperTakesAsLongAsAWrite() throws Exception {
     String flags =
         """
@@ -209,6 +212,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void cassandraAgreesOnWritesOnlyWhereTheyDependOnEachOther() throws Exception {
     String data =
         ONE_REGION
@@ -328,6 +332,7 @@ class PracticeTest {
   // ---- each operation by itself
 
   @Test
+  @Large
   void namesAreTakenByOneLeaderAndLookedUpNearby() throws Exception {
     ClassDesign handles =
         decided(
@@ -420,6 +425,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void causalAndSequentialConsistencyAreMetByWhatIsStronger() throws Exception {
     for (String model : List.of("causal", "sequential", "linearizable")) {
       ClassDesign profile =
@@ -492,6 +498,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void fewerLossesThatMustBeSurvivedMakeADesignCheaper() throws Exception {
     String ledger =
         """
@@ -637,6 +644,7 @@ class PracticeTest {
   // ---- one system
 
   @Test
+  @Large
   void classesShareEnginesAndMachines() throws Exception {
     StringBuilder classes = new StringBuilder("dataClasses:\n");
     for (String id : List.of("orders", "customers", "invoices", "articles")) {
@@ -687,6 +695,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void predictionsHoldForTheRegionOfEveryCaller() throws Exception {
     Design shop = Examples.design("shop");
     for (ClassDesign each : shop.classes()) {
@@ -715,6 +724,7 @@ class PracticeTest {
       """;
 
   @Test
+  @Large
   void whereOneMachineMayLieFourAgree() throws Exception {
     ClassDesign settlements =
         decided(TWO_REGIONS.formatted(10, 10) + CLEARING + "    durability: {byzantine: 1}\n");

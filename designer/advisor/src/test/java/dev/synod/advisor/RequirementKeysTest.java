@@ -10,7 +10,7 @@ import dev.synod.design.document.Resources;
 import dev.synod.design.document.YamlNode;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.requirements.Requirements;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ class RequirementKeysTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  @Integration
+  @Large
   void aKeyHasItsEffect(Case each) throws Exception {
     Design before = design(each.context());
     Design after = design(each.context() + ";" + each.change());

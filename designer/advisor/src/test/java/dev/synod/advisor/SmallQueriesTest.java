@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Aggregates and searches run in the team's SQL database if they are small or measured. */
+@Large
 class SmallQueriesTest {
 
   private static Design design(String have, String keys, String query) throws Exception {

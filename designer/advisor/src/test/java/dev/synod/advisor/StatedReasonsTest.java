@@ -6,7 +6,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.ClassDesign.Rejected;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +91,7 @@ class StatedReasonsTest {
         .allMatch(each -> each.endsWith("on another engine"));
   }
 
-  @Integration
+  @Large
   @Test
   void nodePricesNeitherAddReplicasNorMoveThePrimaryAwayFromItsClients() throws Exception {
     Design design = Advisor.advise(Examples.read(TWO_SITES), "test");
@@ -103,6 +103,7 @@ class StatedReasonsTest {
   }
 
   @Test
+  @Large
   void toleratingNoNodeFailureIsNoConsentToAnInMemoryStore() throws Exception {
     String data = "reads: 60k, writes: 300, storageGb: 2, durability: {nodeFailures: 0}";
     Design both = inOneRegion("PostgreSQL, Redis", data);
@@ -146,6 +147,7 @@ class StatedReasonsTest {
   }
 
   @Test
+  @Large
   void readsThatCrossRegionsOnlyByDefaultAreNoted() throws Exception {
     String settings =
         "regions: [europe-west3, europe-west1, europe-west4]\nengines: {have: [MongoDB]}";
@@ -160,6 +162,7 @@ class StatedReasonsTest {
   }
 
   @Test
+  @Large
   void onlyManyReadsOnThePrimaryAreNoted() throws Exception {
     assertThat(notices(inOneRegion("PostgreSQL", "reads: 20k, writes: 90")))
         .anyMatch(each -> each.contains("read replicas or a cache"));

@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,11 +55,13 @@ class UsualAnswersTest {
           PostgreSQL | id: prices, expiresAfter: 10min, never: [duplicated]
           PostgreSQL | id: prices, expiresAfter: 10min, never: [stale]
           """)
+  @Large
   void onlyCachesThatMayLoseWritesAreKeptInMemory(String engine, String keys) throws Exception {
     assertThat(engines(design(AWS, keys + ", reads: 100, writes: 100"))).containsExactly(engine);
   }
 
   @Test
+  @Large
   void noLossIsAssumedWhereAnOperationOrATransactionReliesOnWrites() throws Exception {
     String tokens = "id: tokens, expiresAfter: 1h, ops: [{id: put, kind: write, rate: 20k%s}]";
     String together =
@@ -96,6 +99,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void aCacheLeavesTheDatabaseWhenItIsBusy() throws Exception {
     String sessions = "id: sessions, expiresAfter: 1h, writes: 100, reads: ";
 
@@ -126,6 +130,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void cassandraReadsRangesWithinTheFirstPartOfAKey() throws Exception {
     String messages =
         "id: messages, reads: 60k, writes: 40k, storageGb: 40 TB, rangeScans: true, staleness: 1s,"
@@ -168,6 +173,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void dataAreLedWhereTheirUsersAre() throws Exception {
     Design design =
         design(
@@ -192,6 +198,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void aForeignKeyKeepsItsClassesInOneDatabase() throws Exception {
     String keys = AWS + "\nengines: {have: [PostgreSQL]}";
     String branches = "id: branches, reads: 32k, writes: 9";

@@ -15,6 +15,7 @@ import dev.synod.design.document.YamlReader;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,7 @@ class BuildFilesTest {
   }
 
   @Test
+  @Large
   void copiesAreWhereTheDesignHasThem() {
     assertThat(sample("cockroachdb").files().text("cockroachdb/placement.sql"))
         .contains(
@@ -163,6 +165,7 @@ class BuildFilesTest {
   }
 
   @Test
+  @Large
   void serversThatMayLoseASecondDoNotWaitForTheirDisks() throws Exception {
     String text =
         new String(

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each way to run PostgreSQL keeps vacuum from canceling a long read on a standby. */
+@Large
 class StandbyFeedbackTest {
 
   private static String file(String id, String type, String name, String duration) {

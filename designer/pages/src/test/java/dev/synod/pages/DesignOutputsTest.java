@@ -18,6 +18,7 @@ import dev.synod.pages.design.SummaryFooter;
 import dev.synod.pages.design.TestResults;
 import dev.synod.pages.design.Transition;
 import dev.synod.report.Dom;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -88,6 +89,7 @@ class DesignOutputsTest {
   }
 
   @Test
+  @Large
   void allOutputsOpenWithTheVerdictAndTheSameFiveFindings() {
     assertThat(outputs(withSevenWarnings(), TestResults.NONE))
         .allSatisfy(output ->
@@ -133,6 +135,7 @@ class DesignOutputsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Large
   void theExcerptsOfALargeDesignKeepTheirLimitsAndCountTheRest(boolean isSimulated) {
     Design large =
         SampleLargeDesign.of(10, 30)
@@ -182,6 +185,7 @@ class DesignOutputsTest {
   }
 
   @Test
+  @Large
   void aDesignOfAnEarlierVersionShowsItsOpenPointsAndNotices() {
     Design earlier =
         SHOP.with(
@@ -215,6 +219,7 @@ class DesignOutputsTest {
   }
 
   @Test
+  @Large
   void aViolationInARehearsalLeadsEveryOutput() {
     RehearsalResult.DataClass orders =
         new RehearsalResult.DataClass(
@@ -267,6 +272,7 @@ class DesignOutputsTest {
   }
 
   @Test
+  @Large
   void aMoveIsListedWithTheDecisions() {
     Finding move =
         new Finding(
@@ -290,6 +296,7 @@ class DesignOutputsTest {
   }
 
   @Test
+  @Large
   void marginsAreInTheCompleteOutputsAndInTheExplanationOfTheirSubject() {
     String database = SHOP.deployments().getFirst().id();
     Design design =

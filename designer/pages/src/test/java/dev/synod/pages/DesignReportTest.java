@@ -16,6 +16,7 @@ import dev.synod.design.architecture.Design.Subject;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.report.Dom;
 import dev.synod.report.SampleEvidence;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -141,6 +142,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void runsWithoutAViolationSayWhatWasSimulated() {
     Evidence holding = ofInventory(SampleSimulation.of(SHOP).getFirst(), 2);
 
@@ -152,6 +154,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void anInvariantThatIsNotJudgedHasItsReason() {
     String id = SHOP.classes().getFirst().invariants().getFirst().id();
     Coverage none = new Coverage("inventory", id, 0, "It needs a saga.");
@@ -165,6 +168,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void aBoundOnStalenessSaysWhyItIsNotJudged() {
     Evidence.Visibility seen = new Evidence.Visibility(0.5, 20);
     String reason =
@@ -186,6 +190,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void survivalSaysWhyItIsNotJudged() {
     Survival byAgent = new Survival(FailureDomain.ZONE, 1, SHOP.environment().basis(), 5.0);
     Survival byHand = new Survival(FailureDomain.ZONE, 1, SHOP.environment().basis(), 1_800.0);
@@ -211,6 +216,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void violationsAreNotFolded() {
     Evidence violated = ofInventory(SampleEvidence.violated(), 3);
     Dom page = Dom.parse(SampleSimulation.page(SHOP, List.of(violated)));
@@ -230,6 +236,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void aFoldCountsItsViolatedAndUncheckedGuarantees() {
     Evidence violated = ofInventory(SampleEvidence.violated(), 3);
     Dom page = Dom.parse(SampleSimulation.page(SHOP, List.of(violated)));
@@ -287,6 +294,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void guaranteesHaveVerdictsAndInnerOnesAreFolded() {
     String rows = INVENTORY + table("Guarantees") + "/tbody/tr";
     assertThat(PAGE.texts(rows + "[1]/*")).endsWith("✓ holdsin 1,000 runs", "not run");
@@ -389,6 +397,7 @@ class DesignReportTest {
   }
 
   @Test
+  @Large
   void designWithoutSimulationHasNoVerdicts() {
     Dom page = Dom.parse(SampleSimulation.page(SHOP, List.of()));
 

@@ -6,6 +6,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.report.Dom;
 import dev.synod.report.Report;
 import dev.synod.report.SampleEvidence;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ class PagesTest {
   private static final Dom PAGE = Dom.parse(DESIGN);
 
   @Test
+  @Large
   void drawingsAndTablesAreAccessible() {
     for (String page : List.of(DESIGN, PROOF, CHECK)) {
       Dom dom = Dom.parse(page);
@@ -80,6 +82,7 @@ class PagesTest {
   }
 
   @Test
+  @Large
   void namesAreEscaped() {
     String evil = "\"'><script>alert(1)</script><img src=x onerror=alert(2)>&amp;{}--></style>";
     Design design = SampleDesign.named(evil, evil + "1", evil + "2");

@@ -7,6 +7,7 @@ import dev.synod.partitioning.quality.Locations;
 import dev.synod.partitioning.quality.Survey;
 import dev.synod.partitioning.workload.Workload;
 import dev.synod.report.Dom;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +47,7 @@ class PartitioningReportTest {
   }
 
   @Test
+  @Large
   void barsAreInDescendingOrder() {
     var bars = PAGE.all("(//section[@id='balance']//figure)[1]//*[local-name()='rect']");
 
@@ -62,6 +64,7 @@ class PartitioningReportTest {
   }
 
   @Test
+  @Large
   void equalMeasurementsGiveEqualPages() {
     assertThat(PartitioningPage.of("ring", "x", SampleSurvey.of(5)).html())
         .isEqualTo(PartitioningPage.of("ring", "x", SampleSurvey.of(5)).html());

@@ -15,6 +15,7 @@ import dev.synod.report.Report;
 import dev.synod.report.SampleEvidence;
 import dev.synod.report.SampleRun;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
@@ -172,6 +173,7 @@ class ReportBrowserTest {
   }
 
   @Test
+  @Essential
   void firstScreenHasTheDiagramTheDecisionsAndTheFirstFinding() throws Exception {
     browser.show(page("design"), 1280, "light", "screen");
 

@@ -16,6 +16,7 @@ import dev.synod.pages.design.TestResults;
 import dev.synod.report.Dom;
 import dev.synod.report.picture.Box;
 import dev.synod.report.picture.TextWidth;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -63,6 +64,7 @@ class ZoneDiagramTest {
   }
 
   @Test
+  @Large
   void everyNodeLiesInOneZoneAndEveryZoneInOneRegion() {
     for (Design design : List.of(SampleDesign.shop(), SampleLargeDesign.of(12, 20))) {
       Dom svg = Dom.parse(diagram(design).svg());
@@ -153,6 +155,7 @@ class ZoneDiagramTest {
   }
 
   @Test
+  @Large
   void namesStayTextInSvgMermaidAndMarkdown() {
     Design design = SampleDesign.named(MARKUP, MARKUP, "orders");
 

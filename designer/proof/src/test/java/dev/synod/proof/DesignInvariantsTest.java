@@ -15,7 +15,7 @@ import dev.synod.prover.run.HistoryProperty;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import dev.synod.prover.run.RunSpec;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -38,6 +38,7 @@ class DesignInvariantsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"unique", "transition", "upper-bound", "sequence"})
+  @Large
   void clientsCompeteUnderAnInvariantAndOneWins(String type) {
     RunSpec spec = scenario(type).spec(1);
     List<Call> calls = new ArrayList<>();
@@ -113,7 +114,7 @@ class DesignInvariantsTest {
   }
 
   /** The store refuses inserts and deletes whose clients have read too early. */
-  @Integration
+  @Large
   @Test
   void insertsOfChildrenRaceWithDeletesOfTheirParent() {
     List<Call> transactions = transactions("foreign-key");
@@ -125,7 +126,7 @@ class DesignInvariantsTest {
         .anyMatch(answer -> answer.startsWith("[nil, ["));
   }
 
-  @Integration
+  @Large
   @Test
   void depositsRaceAmongTransfersAndReadsOfAllAccounts() {
     List<Call> transactions = transactions("sum");

@@ -31,6 +31,7 @@ import dev.synod.simulator.WorldSpec.Member;
 import dev.synod.simulator.fault.ClockRate;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.network.ServiceTimes;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +142,7 @@ class DesignScenarioTest {
   }
 
   @Test
+  @Large
   void aDesignThatClaimsToSurviveMoreThanItDoesIsCaught() {
     ClassDesign boastful =
         Designs.surviving(
@@ -156,6 +158,7 @@ class DesignScenarioTest {
   }
 
   @Test
+  @Large
   void itHoldsCalmAndUnderFailures() {
     for (Mode mode : Mode.values()) {
       for (long seed = 0; seed < 4; seed++) {
@@ -201,6 +204,7 @@ class DesignScenarioTest {
 
   /** A hot article's stock is sold out soon: takes must go on all the same. */
   @Test
+  @Large
   void reservationsGoOnToTheEnd() {
     List<ClassDesign.Load> busy =
         List.of(

@@ -11,6 +11,7 @@ import dev.synod.simulator.WorldSpec.Member;
 import dev.synod.simulator.fault.CutLink;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultSchedule;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -98,6 +99,7 @@ class FailurePlanTest {
   }
 
   @Test
+  @Large
   void neverMoreFailsAtATimeThanTheDesignClaimsToSurvive() {
     for (long seed = 0; seed < SEEDS; seed++) {
       for (List<Fault> failure : failures(drawn(seed))) {
@@ -111,6 +113,7 @@ class FailurePlanTest {
   }
 
   @Test
+  @Large
   void eachFailureHealsBeforeTheNextBegins() {
     for (long seed = 0; seed < SEEDS; seed++) {
       long healed = 0;
@@ -131,6 +134,7 @@ class FailurePlanTest {
   }
 
   @Test
+  @Large
   void allThatIsClaimedIsTried() {
     Set<Set<NodeId>> nodes = new java.util.HashSet<>();
     Set<String> kinds = new TreeSet<>();

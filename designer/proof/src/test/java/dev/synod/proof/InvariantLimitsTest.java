@@ -16,6 +16,7 @@ import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Implementation;
 import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
 class InvariantLimitsTest {
 
   private static final Design DESIGN = Designs.threeRegions();

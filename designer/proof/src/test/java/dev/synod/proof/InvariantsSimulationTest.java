@@ -20,7 +20,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of invariant holds on sound replication, and is violated on the other. */
 @Scaled
+@Large
 class InvariantsSimulationTest {
 
   private static final Design DESIGN = Designs.threeRegions();
@@ -111,7 +112,6 @@ class InvariantsSimulationTest {
     return LongStream.range(0, seeds).mapToObj(scenario::spec).map(Run::of);
   }
 
-  @Integration
   @ParameterizedTest(name = "{0}")
   @MethodSource("soundDesigns")
   void allKindsHoldWhereWritesHaveOneOrderAndStay(String name, ClassDesign sound) {
@@ -137,7 +137,6 @@ class InvariantsSimulationTest {
     assertThat(((Witness.OfCalls) witness).calls()).hasSize(2);
   }
 
-  @Integration
   @ParameterizedTest
   @MethodSource("kinds")
   void anAsynchronousFailoverViolatesIt(String type, String words) {
@@ -150,7 +149,6 @@ class InvariantsSimulationTest {
     assertViolated(lastWriterWins(), type, words);
   }
 
-  @Integration
   @ParameterizedTest
   @MethodSource("kinds")
   void aCheckByAStaleReadViolatesIt(String type, String words) {

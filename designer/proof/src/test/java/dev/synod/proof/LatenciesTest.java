@@ -7,6 +7,7 @@ import dev.synod.core.evidence.Evidence.Percentiles;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.prover.workload.HistoryRecorder.Sample;
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,6 +40,7 @@ class LatenciesTest {
   }
 
   @Test
+  @Large
   void percentilesAgreeWithCounting() {
     for (long seed = 0; seed < 200; seed++) {
       Prng random = new Prng(seed);

@@ -16,7 +16,7 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Design;
 import dev.synod.prover.run.Result;
 import dev.synod.prover.run.Run;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -74,6 +74,7 @@ class MachineryPlacesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"east", "middle", "west"})
+  @Large
   void aMajorityOfTheCoordinatorsInOneZoneIsFound(String zone) {
     String other = zone.equals("east") ? "west" : "east";
 
@@ -86,13 +87,13 @@ class MachineryPlacesTest {
         });
   }
 
-  @Integration
+  @Large
   @Test
   void machinesInEachZoneAreEnough() {
     assertThat(violation(ZONES, FEW_SEEDS)).isEmpty();
   }
 
-  @Integration
+  @Large
   @Test
   void coordinatorsBesideTheCopiesAreEnough() {
     assertThat(violation(List.of(), FEW_SEEDS)).isEmpty();

@@ -20,6 +20,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Environment.Site;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.prover.run.Run;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -58,6 +59,7 @@ class QuorumReadsTest {
   }
 
   @Test
+  @Large
   void overlappingQuorumsMissNoAcknowledgedWrite() {
     DesignScenario scenario = scenario(2);
 

@@ -17,6 +17,7 @@ import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.proof.Findings;
 import dev.synod.prover.run.Run;
 import dev.synod.prover.run.RunSpec;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -47,6 +48,7 @@ class SurvivalVerdictTest {
   }
 
   @Test
+  @Large
   void survivalIsUnknownUntilEachClaimedFailureWasInjected() {
     DesignScenario brief = failing(STOCK, 1);
     String injected = brief.spec(0).expected().episodes().getFirst().failure();
@@ -67,6 +69,7 @@ class SurvivalVerdictTest {
   }
 
   @Test
+  @Large
   void staleReadsWithoutAnAcknowledgedWriteAreNotSurvival() {
     Survival most = new Survival(FailureDomain.NODE, 2, STOCK.replication().basis(), null);
     ClassDesign stale =

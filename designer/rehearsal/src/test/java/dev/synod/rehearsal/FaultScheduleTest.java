@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Configuration.Product;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.rehearsal.Episode.Kind;
 import dev.synod.rehearsal.FaultSchedule.Fault;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ class FaultScheduleTest {
   }
 
   @Test
+  @Large
   void eachKindOfFaultHitsThePrimaryWhereverItMoves() {
     for (long seed = 0; seed < 100; seed++) {
       assertThat(faults(seed, "node", "zone"))

@@ -3,6 +3,7 @@ package dev.synod.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.rehearsal.PublishedLag.Status;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class PatroniStateTest {
   }
 
   @Test
+  @Large
   void anEtcdThatDoesNotAnswerLeavesTheLimitUntested() {
     PatroniState unknown = PatroniState.parse("/service/shop/", "");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.fixtures.MysqlServer;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the guides state about PostgreSQL, MySQL and MariaDB, shown with two connections. */
+@Large
 class EngineFactsTest {
 
   private static final int READ_COMMITTED = Connection.TRANSACTION_READ_COMMITTED;

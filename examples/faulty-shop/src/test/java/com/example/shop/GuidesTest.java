@@ -3,6 +3,7 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The Java code in the guides for reviewers is the code that runs here. */
+@Large
 class GuidesTest {
 
   /** A line of comment introduces each excerpt, such as {@code // Faulty}. */

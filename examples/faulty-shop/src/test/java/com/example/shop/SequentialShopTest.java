@@ -7,6 +7,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,6 +38,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
  * faulty shop and for the repaired one. {@code synod hunt} finds the faults in their calls.
  */
 @SpringBootTest(properties = "spring.kafka.listener.auto-startup=false")
+@Large
 class SequentialShopTest {
 
   private static final List<String> CALLS = new CopyOnWriteArrayList<>();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.junit.Simulation;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each bug is found with default settings, and the release that fixes it passes. */
 @Scaled
-@Integration
+@Large
 class LibraryBugsSimulationTest {
 
   @Test

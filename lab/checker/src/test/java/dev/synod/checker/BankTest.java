@@ -13,7 +13,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -202,7 +202,7 @@ class BankTest {
     }
   }
 
-  @Integration
+  @Large
   @Test
   void longHistoriesWithCrashedTransfersAreDecided() {
     for (long seed = 0; seed < 10; seed++) {

@@ -8,6 +8,7 @@ import dev.synod.core.guarantee.Consistency;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The order of the guarantees is that of their definitions. */
+@Large
 class ImplicationsPropertyTest {
 
   private static final int CASES = 40_000;

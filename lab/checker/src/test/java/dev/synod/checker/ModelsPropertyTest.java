@@ -13,6 +13,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.EnumMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The polynomial checks beside the definitions. */
 @Scaled
+@Large
 class ModelsPropertyTest {
 
   private static final int CASES = Cases.of(3_000, 8_000);

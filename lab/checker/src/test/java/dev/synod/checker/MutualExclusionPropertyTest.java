@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.checker.MutualExclusion.Hold;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ class MutualExclusionPropertyTest {
 
   @Scaled
   @Test
+  @Large
   void theChecksAgreeWithTheDefinitions() {
     int overlaps = 0;
     int tokens = 0;

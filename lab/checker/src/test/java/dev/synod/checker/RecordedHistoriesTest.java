@@ -19,7 +19,7 @@ import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +77,7 @@ class RecordedHistoriesTest {
     assertThat(checked).isEqualTo(7);
   }
 
-  @Integration
+  @Large
   @Test
   void everyVerdictOnEtcdsAndKnossosHistoriesIsVerified() throws IOException {
     for (Expected expected : table("data/histories/porcupine")) {

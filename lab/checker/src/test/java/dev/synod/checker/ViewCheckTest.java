@@ -13,6 +13,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ class ViewCheckTest {
   }
 
   @Test
+  @Large
   void whatIsDecidedOnRegistersIsWhatTheirOwnDefinitionsSay() {
     Map<Consistency, Integer> decided = new EnumMap<>(Consistency.class);
     for (long seed = 0; seed < 2_000; seed++) {

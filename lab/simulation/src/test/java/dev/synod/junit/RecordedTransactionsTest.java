@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.checker.specification.MultiRegister;
 import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * The manual's example of testing the isolation level of a database. With {@code
  * TRANSACTION_READ_COMMITTED}, the recorder reports a lost update and its two transactions.
  */
+@Large
 class RecordedTransactionsTest {
 
   private static final String URL = "jdbc:h2:mem:party";

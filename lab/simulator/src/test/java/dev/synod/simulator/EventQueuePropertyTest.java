@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class EventQueuePropertyTest {
   }
 
   @Test
+  @Large
   void itGivesWhatASortedQueueGivesInRandomCases() {
     for (long seed = 0; seed < 2_000; seed++) {
       Prng random = new Prng(seed);
@@ -27,6 +29,7 @@ class EventQueuePropertyTest {
 
   /** Enough additions that the order of insertion is numbered anew several times. */
   @Test
+  @Large
   void itKeepsTheOrderOfInsertionThroughManyAdditions() {
     compare(0, new Prng(0), 1_500_000, 40);
   }

@@ -8,6 +8,7 @@ import dev.synod.simulator.fault.FaultMix;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.fault.Shrinker;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Schedules drawn by swarm, against the echo protocol. */
 @Scaled
+@Large
 class FaultsSimulationTest {
 
   private static final int SEEDS = Cases.of(25, 60);

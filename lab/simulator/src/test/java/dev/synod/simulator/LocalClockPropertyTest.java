@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 class LocalClockPropertyTest {
@@ -40,6 +41,7 @@ class LocalClockPropertyTest {
 
   /** Whatever happens to it, it never falls, and the instant of a reading is the first one. */
   @Test
+  @Large
   void itNeverFallsAndFindsTheFirstInstantOfAReading() {
     for (long seed = 0; seed < 2_000; seed++) {
       Prng random = new Prng(seed);

@@ -6,6 +6,7 @@ import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ class ReplaySimulationTest {
   }
 
   @Test
+  @Large
   void aSeedGivesTheSameTraceAgainAndSeedsDiffer() {
     List<String> hashes = hashes();
     assertThat(hashes()).isEqualTo(hashes);
@@ -39,6 +41,7 @@ class ReplaySimulationTest {
 
   /** The other process takes its identity hashes from another source, and compiles otherwise. */
   @Test
+  @Large
   void aSeedGivesTheSameTraceInAnotherProcess() throws IOException, InterruptedException {
     List<String> options = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2");
     assertThat(AnotherJvm.run(ReplaySimulationTest.class, options)).isEqualTo(hashes());
@@ -59,6 +62,7 @@ class ReplaySimulationTest {
   }
 
   @Test
+  @Large
   void aSeedGivesTheSameTraceWithOtherWorldsSteppedInTurn() {
     List<World> worlds = new ArrayList<>();
     for (long seed = 0; seed < 20; seed++) {
@@ -89,6 +93,7 @@ class ReplaySimulationTest {
 
   /** Up to the instant at which a fault begins, a run without it is the same run. */
   @Test
+  @Large
   void leavingOutAFaultChangesNothingBeforeItBegins() {
     int compared = 0;
     for (long seed = 0; seed < 15; seed++) {

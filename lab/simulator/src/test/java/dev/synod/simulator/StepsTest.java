@@ -8,6 +8,7 @@ import static dev.synod.simulator.ScriptedProtocol.send;
 import static dev.synod.simulator.ScriptedProtocol.timer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class StepsTest {
   }
 
   @Test
+  @Large
   void timersThatLetNoTimePassEnd() {
     Violation violation =
         violation((self, event, effects) -> effects.accept(timer(ScriptedProtocol.Alarm.FIRST, 0)));
@@ -42,6 +44,7 @@ class StepsTest {
   }
 
   @Test
+  @Large
   void loopThatEmitsEffectsEnds() {
     Violation violation =
         violation(

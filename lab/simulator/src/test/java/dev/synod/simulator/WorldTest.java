@@ -24,6 +24,7 @@ import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.simulator.fault.FaultSchedule;
 import dev.synod.simulator.network.Network;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,7 @@ class WorldTest {
   }
 
   @Test
+  @Large
   void requestsToANodeThatCrashesAreNeverAnswered() {
     ScriptedProtocol keeping =
         new ScriptedProtocol((self, event, effects) -> {
@@ -175,6 +177,7 @@ class WorldTest {
   }
 
   @Test
+  @Large
   void messagesThatMultiplyAreAViolation() {
     World world =
         new ScriptedProtocol(

@@ -11,6 +11,7 @@ import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -60,6 +61,7 @@ class KafkaOutboxTest {
     "key.serializer, java.lang.String, expected a Serializer",
     "key.serializer, no.such.Type, expected a Serializer"
   })
+  @Large
   void aSettingThatIsUnsafeOrInvalidIsRefused(String name, String value, String message) {
     config.put(name, value);
 

@@ -17,6 +17,7 @@ import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.task.TaskOptions;
 import dev.synod.patterns.task.TaskQueues;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Test;
 /** The relay, with a real broker. */
 @Integration
 @UsesSharedServer
+@Essential
 class RelayTest {
   private static final KafkaBroker BROKER = KafkaBroker.shared();
 

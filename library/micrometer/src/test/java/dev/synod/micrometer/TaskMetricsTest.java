@@ -15,6 +15,7 @@ import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.patterns.task.TaskRuntime;
 import dev.synod.patterns.task.TaskTransactions;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.testing.Large;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.tck.TestObservationRegistry;
@@ -117,6 +118,7 @@ class TaskMetricsTest {
   }
 
   @Test
+  @Large
   void problemsAreCountedByQueueAndKind() {
     record Mail(String to) {}
     host.run(() -> {

@@ -16,6 +16,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.call.CallPolicies;
+import dev.synod.testing.Large;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What an application defines itself takes the place of what the starter would. */
+@Large
 class BackOffTest {
 
   /** A bean of the application. */

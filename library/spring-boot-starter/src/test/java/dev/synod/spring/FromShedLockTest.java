@@ -3,7 +3,8 @@ package dev.synod.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.job.OnOneInstance;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Two deployments, during which instances of neighbouring releases exclude each other. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Integration
+@Large
+@Essential
 class FromShedLockTest {
 
   /** The job in one of the releases. */

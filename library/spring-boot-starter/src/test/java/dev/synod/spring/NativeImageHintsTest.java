@@ -8,6 +8,8 @@ import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -27,6 +29,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code process-aot} tells a native image. */
+@Large
+@Essential
 class NativeImageHintsTest {
 
   @TempDir private static Path folder;

@@ -17,6 +17,7 @@ import dev.synod.patterns.schedule.ScheduleStatus;
 import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.schedule.Recurring;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -80,6 +81,7 @@ class RecurringGuideTest {
   }
 
   @Test
+  @Large
   void aDeclaredScheduleAndACustomersScheduleRun() {
     Applications.withDatabase()
         .withConfiguration(

@@ -22,7 +22,7 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.call.CallInterceptors;
 import dev.synod.spring.call.CallPolicies;
 import dev.synod.spring.idempotency.Idempotent;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -63,7 +63,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
  * attempt of the work ends in that way, and the work is then retried against a healthy bank.
  */
 @Timeout(300)
-@Integration
+@Large
 class UnitOfWorkTest {
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();

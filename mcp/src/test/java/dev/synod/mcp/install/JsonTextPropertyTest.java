@@ -2,6 +2,7 @@ package dev.synod.mcp.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Edits of randomly formatted texts agree with the same edits of a tree. */
+@Large
 class JsonTextPropertyTest {
 
   private static final int SEEDS = 1_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.mcp.AssistantServer;
 import dev.synod.mcp.transport.ProtocolServer.Listening;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Requests that no client of the protocol makes, to a server of the test's own. */
+@Large
 class HttpTransportTest {
 
   private static final int PATIENCE_MILLIS = 20_000;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.mcp.AssistantServer;
 import dev.synod.mcp.transport.ProtocolServer.Listening;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -113,6 +114,7 @@ class ProtocolErrorsTest {
   }
 
   @Test
+  @Large
   void sessionsAcceptOnlySupportedVersions() throws Exception {
     String unsupported = "MCP-Protocol-Version: 1999-01-01";
     for (String version : List.of("2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25")) {
@@ -143,6 +145,7 @@ class ProtocolErrorsTest {
   }
 
   @Test
+  @Large
   void headersMustMatchTheBody() throws Exception {
     String list = request("tools/list", "");
     String read = request("resources/read", "\"uri\":\"synod://guides/saga\",");

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.core.importer.Locations;
 import dev.synod.testing.Integration;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,13 +28,23 @@ class RulesTest {
 
   @BeforeAll
   static void readTheClassPath() {
+    // A dependency on the benchmarks would skip the rules whenever the benchmarks do not compile.
+    Path benchmarks =
+        Path.of(
+            "../../benchmarks/runner",
+            System.getProperty("synod.build.directory", "target"),
+            "classes/dev/synod");
+    List<Location> locations = new ArrayList<>(Locations.ofPackage(ROOT));
+    if (Files.isDirectory(benchmarks)) {
+      locations.add(Location.of(benchmarks.toAbsolutePath().normalize()));
+    }
     classes =
         new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/"))
             .withImportOption(location -> !location.contains("-tests.jar"))
             // The agent contains a relocated copy of ASM, which is not our code.
             .withImportOption(location -> !location.contains("/dev/synod/agent/asm/"))
-            .importPackages(ROOT);
+            .importLocations(locations);
   }
 
   static List<Rule> rules() {

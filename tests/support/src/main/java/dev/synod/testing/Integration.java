@@ -9,10 +9,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks an integration test: one that starts a server other than an embedded database, controls
- * processes, or repeats a feature on further engines, framework versions or mutants. Failsafe runs
- * it in {@code ./synod test --all}, and {@code ./synod test} leaves it out. {@link RequiresTool}
- * implies this annotation.
+ * States what a test needs: a server other than an embedded database, another program, or control
+ * of processes. {@code ./synod test} leaves it out. {@link RequiresTool} implies this annotation,
+ * and {@link Large} states what a test costs.
  */
 @Documented
 @Inherited

@@ -1,14 +1,19 @@
 package dev.synod.testing;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
@@ -23,14 +28,16 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Summarizes the reports of Surefire and Failsafe at the end of {@code ./synod test}: the CPU time
- * and the waiting time of each module, the slowest classes, the reasons for skips, the failures and
- * the totals.
+ * Prints the output of {@code ./synod test} from the reports of Surefire and Failsafe: a line for
+ * each module, the reasons for skips, the failures and the totals.
  *
  * <p>It is started as a source file, because it must also work after a failed build. It therefore
  * uses nothing but the JDK.
  */
 final class Summary {
+  /** Begins the line that the builder prints when a module's tests have ended. */
+  private static final String TESTED = "tested ";
+
   private static final int SLOWEST_CLASSES = 10;
   private static final int FAILURES = 20;
   private static final int LINES_PER_FAILURE = 6;
@@ -46,7 +53,22 @@ final class Summary {
   }
 
   /** A test, with the stack trace of its failure or the reason why it was skipped. */
-  private record Result(String type, String name, Outcome outcome, String detail) {}
+  private record Result(String module, String type, String name, Outcome outcome, String detail) {
+
+    /** Returns the command that repeats the test, or all tests of its class or its module. */
+    String command() {
+      if (name.isEmpty() && type.endsWith(".xml")) {
+        return "./synod test --all --module " + module;
+      }
+      String method = name.replaceFirst("[^\\w].*", "");
+      // A failure in the setup of a class has a name that no method has.
+      String selector =
+          method.isEmpty() || method.matches("(initialization|execution)Error") ? "" : "#" + method;
+      String profile = module.startsWith("benchmarks/") ? "-Pbench " : "";
+      return "./synod test %s-pl %s -am '-Dtest=%s%s'"
+          .formatted(profile, module, type.replaceFirst("[^\\w$].*", ""), selector);
+    }
+  }
 
   /** A line of the output of {@code CpuProfile}, in milliseconds. */
   private record Sample(long length, String module, long cpu) {
@@ -58,15 +80,43 @@ final class Summary {
   private final List<Result> results = new ArrayList<>();
   private final Map<String, Double> secondsByClass = new TreeMap<>();
 
-  private Summary() {}
+  private final Set<String> deferred = new TreeSet<>();
+  private final Set<Path> read = new HashSet<>();
+  private final Path project;
+  private final PrintStream out;
+
+  Summary(Path project, PrintStream out) {
+    this.project = project;
+    this.out = out;
+  }
 
   /**
-   * Takes the directories to search, and the output of {@code CpuProfile} in the property {@code
-   * synod.profile}. Exits with 1 if a test failed or none ran.
+   * Reads Maven's output from the standard input, and copies it to the file {@code synod.log}.
+   * Takes the directories to search, and any output of {@code CpuProfile} in {@code synod.profile}.
+   * Exits with 1 if a test failed or none ran.
    */
   public static void main(String[] directories) throws IOException {
-    printProfile(Path.of(System.getProperty("synod.profile", "")), System.out);
-    System.exit(print(Stream.of(directories).map(Path::of).toList(), System.out) ? 0 : 1);
+    Summary summary = new Summary(Path.of("").toAbsolutePath(), System.out);
+    var maven = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    try (var log = new PrintStream(System.getProperty("synod.log"), StandardCharsets.UTF_8)) {
+      for (String line = maven.readLine(); line != null; line = maven.readLine()) {
+        log.println(line);
+        if (line.startsWith(TESTED)) {
+          summary.printModules(line.substring(TESTED.length()) + "/target");
+        } else if (Boolean.getBoolean("synod.echo") && !line.endsWith("Tests are skipped.")) {
+          System.out.println(line);
+        }
+      }
+    }
+    for (String directory : directories) {
+      summary.printModules(directory);
+    }
+    String profile = System.getProperty("synod.profile", "");
+    if (!profile.isEmpty()) {
+      printProfile(Path.of(profile), System.out);
+      summary.printSlowest();
+    }
+    System.exit(summary.printTotals() ? 0 : 1);
   }
 
   /** Prints the CPU time of each module with its servers, the most expensive first. */
@@ -109,71 +159,121 @@ final class Summary {
     return String.format(Locale.ROOT, "%4d s", Math.round(millis / 1_000.0));
   }
 
-  /** Prints the summary, and returns whether tests ran and none of them failed. */
-  static boolean print(List<Path> directories, PrintStream out) throws IOException {
-    Summary summary = new Summary();
-    for (Path directory : directories) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        files.filter(Summary::isReport).sorted().forEach(summary::read);
+  /** Reads the new reports below a directory, and prints a line for each module that has tests. */
+  void printModules(String directory) throws IOException {
+    Path start = project.resolve(directory);
+    if (!start.startsWith(project) || !Files.isDirectory(start)) {
+      return;
+    }
+    int known = results.size();
+    try (Stream<Path> files = Files.walk(start)) {
+      for (Path report : files.filter(Summary::isReport).filter(read::add).sorted().toList()) {
+        if (report.toString().endsWith(".xml")) {
+          read(report);
+        } else {
+          Files.readAllLines(report).stream()
+              .filter(line -> line.startsWith("deferred\t"))
+              .forEach(line -> deferred.add(moduleOf(report) + line));
+        }
       }
     }
-    summary.printSlowest(out);
-    summary.printSkips(out);
-    summary.printFailures(out);
-    int passed = summary.with(Outcome.PASSED).size();
-    int failed = summary.with(Outcome.FAILED).size();
-    int skipped = summary.with(Outcome.SKIPPED).size();
-    out.println(passed + failed == 0 ? "\nNo test ran." : "");
-    out.println(passed + " passed, " + failed + " failed, " + skipped + " skipped");
-    return failed == 0 && passed > 0;
+    results.subList(known, results.size()).stream()
+        .collect(Collectors.groupingBy(Result::module, TreeMap::new, Collectors.toList()))
+        .forEach((module, tests) -> out.printf("%-42s %s%n", module, counts(tests)));
+  }
+
+  /** Prints the skips, the failures and the totals. Returns whether tests ran and all passed. */
+  boolean printTotals() {
+    printSkips();
+    printFailures();
+    boolean anyRan = results.size() > with(Outcome.SKIPPED).size();
+    out.println(anyRan ? "" : "\nNo test ran.");
+    if (!deferred.isEmpty()) {
+      out.println(
+          deferred.size()
+              + " test methods of other shards were deferred; ./synod test --all runs them.");
+    }
+    out.println(counts(results));
+    return anyRan && with(Outcome.FAILED).isEmpty();
+  }
+
+  private static String counts(List<Result> tests) {
+    return Stream.of(Outcome.values())
+        .map(outcome ->
+            tests.stream().filter(test -> test.outcome() == outcome).count()
+                + " "
+                + outcome.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(", "));
   }
 
   private static boolean isReport(Path file) {
-    String directory = ".*/target/(analysis/)?(surefire|failsafe)-reports/";
-    String name = "(TEST-[^/]*|failsafe-summary)\\.xml";
+    String directory = ".*/target/(analysis/)?(surefire|failsafe|stage)-reports/";
+    String name = "((TEST-[^/]*|failsafe-summary)\\.xml|[0-9]+\\.tsv)";
     return file.toString().replace('\\', '/').matches(directory + name);
   }
 
+  private String moduleOf(Path report) {
+    return project.relativize(report).toString().replace('\\', '/').replaceFirst("/target/.*", "");
+  }
+
   private void read(Path report) {
+    String module = moduleOf(report);
     Element root;
     try {
       var parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
       parser.setErrorHandler(new DefaultHandler());
       root = parser.parse(report.toFile()).getDocumentElement();
     } catch (IOException | SAXException | ParserConfigurationException unreadable) {
-      results.add(new Result(report.toString(), "", Outcome.FAILED, "unreadable: " + unreadable));
+      results.add(
+          new Result(
+              module,
+              project.relativize(report).toString(),
+              "",
+              Outcome.FAILED,
+              "unreadable: " + unreadable));
       return;
     }
     // Only Failsafe's own summary records a JVM that crashed.
     for (Element crash : elements(root, "failureMessage")) {
       if (!crash.getTextContent().isBlank()) {
-        results.add(new Result(report.toString(), "", Outcome.FAILED, crash.getTextContent()));
+        results.add(
+            new Result(
+                module,
+                project.relativize(report).toString(),
+                "",
+                Outcome.FAILED,
+                crash.getTextContent()));
       }
     }
     if (root.getAttribute("timeout").equals("true")) {
-      results.add(new Result(report.toString(), "", Outcome.FAILED, "the JVM timed out"));
+      results.add(
+          new Result(
+              module,
+              project.relativize(report).toString(),
+              "",
+              Outcome.FAILED,
+              "the JVM timed out"));
     }
-    elements(root, "testcase").forEach(test -> results.add(result(test)));
+    elements(root, "testcase").forEach(test -> results.add(result(module, test)));
     if (root.hasAttribute("time")) {
       double seconds = Double.parseDouble(root.getAttribute("time").replace(",", ""));
-      String module = report.toString().replaceFirst("[/\\\\]target[/\\\\].*", "");
       secondsByClass.merge(
           simpleName(root.getAttribute("name")) + " in " + module, seconds, Double::sum);
     }
   }
 
-  private static Result result(Element test) {
+  private static Result result(String module, Element test) {
     String type = simpleName(test.getAttribute("classname"));
     String name = test.getAttribute("name");
     List<Element> failures = new ArrayList<>(elements(test, "failure"));
     failures.addAll(elements(test, "error"));
     if (!failures.isEmpty()) {
-      return new Result(type, name, Outcome.FAILED, failures.getFirst().getTextContent());
+      return new Result(module, type, name, Outcome.FAILED, failures.getFirst().getTextContent());
     }
     List<Element> skips = elements(test, "skipped");
     return skips.isEmpty()
-        ? new Result(type, name, Outcome.PASSED, "")
-        : new Result(type, name, Outcome.SKIPPED, reason(skips.getFirst()));
+        ? new Result(module, type, name, Outcome.PASSED, "")
+        : new Result(module, type, name, Outcome.SKIPPED, reason(skips.getFirst()));
   }
 
   /** A disabled test has a message, and an aborted one has the stack trace of its assumption. */
@@ -186,7 +286,7 @@ final class Summary {
         .replaceFirst("^([\\w.$]+Exception: )?(Assumption failed: )?", "");
   }
 
-  private void printSlowest(PrintStream out) {
+  void printSlowest() {
     if (!secondsByClass.isEmpty()) {
       out.println("\nSlowest classes:");
     }
@@ -197,7 +297,7 @@ final class Summary {
             out.println(String.format(Locale.ROOT, "%6.1f s  %s", each.getValue(), each.getKey())));
   }
 
-  private void printSkips(PrintStream out) {
+  private void printSkips() {
     Map<String, List<Result>> byReason =
         with(Outcome.SKIPPED).stream()
             .collect(Collectors.groupingBy(Result::detail, TreeMap::new, Collectors.toList()));
@@ -210,8 +310,7 @@ final class Summary {
     });
   }
 
-  /** Modules run side by side, so a failure may be thousands of lines above the summary. */
-  private void printFailures(PrintStream out) {
+  private void printFailures() {
     List<Result> failures = with(Outcome.FAILED);
     for (Result failure : failures.stream().limit(FAILURES).toList()) {
       out.println("\nFailed: " + (failure.type() + " " + failure.name()).strip());
@@ -220,6 +319,7 @@ final class Summary {
               lines.stream().limit(LINES_PER_FAILURE),
               lines.stream().skip(LINES_PER_FAILURE).filter(line -> line.startsWith("Caused by")))
           .forEach(line -> out.println("  " + cut(line)));
+      out.println("  Repeat: " + failure.command());
     }
     if (failures.size() > FAILURES) {
       out.println("\n" + (failures.size() - FAILURES) + " more failures are in the reports.");

@@ -3,6 +3,7 @@ package dev.synod.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,7 @@ class AnotherJvmTest {
   }
 
   @Test
+  @Large
   void failureIsReportedWithItsOutput() {
     assertThatThrownBy(() -> AnotherJvm.run(AnotherJvmTest.class, List.of("-Dgiven=option")))
         .isInstanceOf(AssertionError.class)

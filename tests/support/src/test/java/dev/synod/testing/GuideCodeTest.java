@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Large
 class GuideCodeTest {
 
   private static List<GuideCode> blocks(String guide) {

@@ -2,20 +2,24 @@ package dev.synod.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SummaryTest {
   private static final String PASSED = "<testcase classname='a.b.GoodTest' name='passes'/>";
 
   @TempDir private Path project;
+
+  private boolean profiles;
 
   private record Printed(boolean success, String text) {}
 
@@ -34,6 +38,40 @@ class SummaryTest {
 
     assertThat(printed.success()).isFalse();
     assertThat(printed.text()).endsWith("\n3 passed, 2 failed, 1 skipped\n");
+  }
+
+  @Test
+  void aPassingRunHasOneLineForEachModuleAndCountsEachDeferredTestOnce() throws IOException {
+    report("core/target/surefire-reports/TEST-a.xml", PASSED);
+    report("core/target/failsafe-reports/TEST-a.xml", PASSED);
+    report("lab/hunt/target/failsafe-reports/TEST-a.xml", PASSED);
+    write("cli/target/stage-reports/1.tsv", "deferred\tA#x\t1\ndeferred\tA#y\t1\n");
+    write("cli/target/stage-reports/2.tsv", "deferred\tA#x\t1\nbytes\tB#x\t1\n");
+
+    assertThat(summarize().text().replaceAll(" +", " ").lines())
+        .containsExactly(
+            "core 2 passed, 0 failed, 0 skipped",
+            "lab/hunt 1 passed, 0 failed, 0 skipped",
+            "",
+            "2 test methods of other shards were deferred; ./synod test --all runs them.",
+            "3 passed, 0 failed, 0 skipped");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a.BadTest, adds(int)[2], BadTest#adds",
+    "a.BadTest$Inner(agent), adds, BadTest$Inner#adds",
+    "a.BadTest, initializationError, BadTest",
+    "a.BadTest, '', BadTest"
+  })
+  void aFailureHasTheCommandThatRepeatsIt(String type, String name, String selector)
+      throws IOException {
+    report(
+        "lab/hunt/target/failsafe-reports/TEST-a.xml",
+        "<testcase classname='%s' name='%s'><error>e</error></testcase>".formatted(type, name));
+
+    assertThat(summarize().text())
+        .contains("Repeat: ./synod test -pl lab/hunt -am '-Dtest=" + selector + "'\n");
   }
 
   @Test
@@ -78,7 +116,9 @@ class SummaryTest {
   }
 
   @Test
+  @Large
   void theSlowestClassesComeFirst() throws IOException {
+    profiles = true;
     for (int seconds = 1; seconds <= 11; seconds++) {
       write(
           "core/target/surefire-reports/TEST-" + seconds + ".xml",
@@ -155,8 +195,13 @@ class SummaryTest {
 
   private Printed summarize() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    boolean success =
-        Summary.print(List.of(project), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+    Summary summary = new Summary(project, new PrintStream(bytes, true, StandardCharsets.UTF_8));
+    summary.printModules("core/target");
+    summary.printModules("");
+    if (profiles) {
+      summary.printSlowest();
+    }
+    boolean success = summary.printTotals();
     return new Printed(success, bytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n"));
   }
 }

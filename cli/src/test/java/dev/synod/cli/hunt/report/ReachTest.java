@@ -16,6 +16,7 @@ import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Entry.Use;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -151,6 +152,7 @@ class ReachTest {
   }
 
   @Test
+  @Large
   void eachFormatNamesTestsOfRepositoriesAndMethodsThatOnlyFail() throws Exception {
     add(new Entry.OnlySetUp("bank.DaoTest"), new Entry.OnlySetUp("bank.WalletsTest"));
     add(new Entry.Called(Operation.Kind.SERVICE, "Wallets.open", Use.REFUSED, TEST));

@@ -38,6 +38,7 @@ import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.rules.Fault;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.findings.Settings;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -165,6 +166,7 @@ class ReportTest {
           NO_READ_TIMEOUT    | withdraw | Wallet       | not tried, because a hunt applies no load
           WRITE_AFTER_COMMIT | withdraw | Wallet       | not tried, because the serial orders
           """)
+  @Large
   void aFindingConfirmsOnlyASuspicionOfItsOperationTriggerAndTable(
       Fault fault, String action, String table, String result) throws Exception {
     addWithdrawal(Entries.lostUpdate(at("withdraw", 19)));
@@ -485,6 +487,7 @@ class ReportTest {
     "WITHOUT_TESTS, 0, 3, 3, 'the build failed, and most endpoints were not reached.'",
     "INTERRUPTED, 1, 3, 3, 'unknown, because the hunt was interrupted.'"
   })
+  @Large
   void onlyTheBudgetMayCutAPassingHuntShort(
       End ended, int jvms, int status, int strict, String summary) throws Exception {
     addWithdrawal();
@@ -595,6 +598,7 @@ class ReportTest {
   }
 
   @Test
+  @Large
   void theSarifLogConformsToItsSchema() throws Exception {
     addWithdrawal(lostUpdate(at("withdraw", 18)));
     add(endpoints(RENAME, "POST /login"), new Entry.TestEnded(TEST, "no bean"));
@@ -722,6 +726,7 @@ class ReportTest {
   }
 
   @Test
+  @Large
   void aLongReportIsShortenedAndSavedInFull() throws Exception {
     for (int i = 0; i < 9; i++) {
       String name = "A.m" + i;
@@ -749,6 +754,7 @@ class ReportTest {
   }
 
   @Test
+  @Large
   void reviewsAndHuntsShareTheFileOfAcceptedFindings() throws Exception {
     addWithdrawal(lostUpdate(at("withdraw", 18)));
     String others =

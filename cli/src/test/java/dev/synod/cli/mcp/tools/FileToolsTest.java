@@ -20,6 +20,7 @@ import dev.synod.rehearsal.failover.Fault;
 import dev.synod.rehearsal.failover.FaultResult;
 import dev.synod.rehearsal.failover.FaultResult.Outcome;
 import dev.synod.rehearsal.migration.MigrationResult;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +181,7 @@ class FileToolsTest {
   }
 
   @Test
+  @Large
   void thePagesOfAReviewHaveAllFindingsOfTheCommand() throws IOException {
     Path file =
         write(
@@ -281,6 +283,7 @@ class FileToolsTest {
   }
 
   @Test
+  @Large
   void aComparisonHasFiguresAndLeavesTheReportOfADesignAlone() throws IOException {
     write("out/design.yaml", "");
 
@@ -304,6 +307,7 @@ class FileToolsTest {
   }
 
   @Test
+  @Large
   void aRehearsalOfADesignHasViolationsFirstAndBecomesOutdated() throws Exception {
     client.result("design", Map.of("requirements", REQUIREMENTS, "folder", "shop"));
     Path design = root.resolve("shop/design.yaml");

@@ -4,6 +4,7 @@ import static dev.synod.cli.mcp.tools.ToolClient.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.database.Connections;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,7 @@ class ForeignFilesTest {
 
   @ParameterizedTest
   @MethodSource("calls")
+  @Large
   void anErrorNamesAFileOfAnotherKindWithoutQuotingIt(String tool, Map<String, ?> arguments)
       throws IOException {
     for (String content : CONTENTS) {

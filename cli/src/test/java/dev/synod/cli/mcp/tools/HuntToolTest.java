@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.ServerProcess;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits and the cancellation of the hunt tool, with a script in the place of a build. */
+@Large
 class HuntToolTest {
 
   @TempDir private Path project;

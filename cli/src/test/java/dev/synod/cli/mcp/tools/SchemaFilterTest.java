@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.database.Connections;
 import dev.synod.cli.mcp.tools.CommandRunner.Outcome;
 import dev.synod.cli.terminal.Json;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +36,7 @@ class SchemaFilterTest {
   }
 
   @Test
+  @Large
   void theStructuredResultWarnsOfItsShortenedLists(@TempDir Path root) throws IOException {
     ObjectNode design = Json.object();
     List.of("system", "status", "design", "report").forEach(key -> design.put(key, ""));

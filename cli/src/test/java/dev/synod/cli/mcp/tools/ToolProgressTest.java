@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.cli.database.Connections;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.review.discovery.Discovery;
+import dev.synod.testing.Large;
 import io.modelcontextprotocol.spec.McpSchema.ProgressNotification;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ class ToolProgressTest {
   }
 
   @Test
+  @Large
   void reviewAndInitReportProgressWithoutATotal() throws Exception {
     try (ToolClient client = new ToolClient(root, Connections.NONE)) {
       for (String tool : List.of("review", "init")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.database.Connections;
 import dev.synod.cli.terminal.Json;
+import dev.synod.testing.Large;
 import io.modelcontextprotocol.spec.McpSchema;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that the reference lists the tools as a client sees them. */
+@Large
 class ToolsPageTest {
 
   private static final Path PAGE = Path.of("../docs/reference/mcp-tools.md");

@@ -13,7 +13,7 @@ import dev.synod.design.architecture.Variant;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever makes a printed change to the text of the file gets the printed status and total. */
 @Scaled
+@Large
 class QuotesPropertyTest {
   private static final Path EXAMPLES = Path.of("../../examples");
   private static final Path OWN = Path.of("src/test/resources/dev/synod/advisor/alternatives");
@@ -55,14 +56,12 @@ class QuotesPropertyTest {
     assertThat(keptPromises(Files.readString(file), file)).isGreaterThan(3);
   }
 
-  @Integration
   @ParameterizedTest
   @MethodSource("files")
   void everyExampleKeepsItsPromises(Path file) throws Exception {
     keptPromises(Files.readString(file), file);
   }
 
-  @Integration
   @ParameterizedTest
   @MethodSource("seeds")
   void aRandomFileKeepsItsPromises(long seed) throws Exception {

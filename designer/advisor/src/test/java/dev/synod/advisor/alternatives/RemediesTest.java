@@ -11,8 +11,10 @@ import dev.synod.design.architecture.Finding;
 import dev.synod.design.architecture.Remedy;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsBuilder;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
+@Large
 class RemediesTest {
   private static final String SLOW =
       """

@@ -11,7 +11,7 @@ import dev.synod.design.architecture.Variant;
 import dev.synod.design.architecture.Variant.Change;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -68,6 +68,7 @@ class VariantsTest {
 
   @ParameterizedTest
   @MethodSource("changes")
+  @Large
   void aVariantCostsWhatTheChangedRequirementsCost(
       Change change, String regions, String keys, String changed) throws Exception {
     Totals expected = Objects.requireNonNull(design(read(regions, changed)).totals());
@@ -78,7 +79,7 @@ class VariantsTest {
         .containsExactly(Objects.requireNonNull(expected.costPerMonth()).value());
   }
 
-  @Integration
+  @Large
   @Test
   void aVariantThatMissesAnotherRequirementHasNoPrice() throws Exception {
     String keys = "slo: {write: 100ms}, durability: {rpoSeconds: {region: 60}}";
@@ -91,6 +92,7 @@ class VariantsTest {
   }
 
   @Test
+  @Large
   void staleReadsArePricedWhereReadsCrossRegions() throws Exception {
     Design design = Examples.compare(read("us-east-1, eu-west-1", "survive: zone"));
 
@@ -104,6 +106,7 @@ class VariantsTest {
   }
 
   @Test
+  @Large
   void aStatedModelThatNoInvariantNeedsIsPriced() throws Exception {
     assertThat(variants(read("us-east-1, eu-west-1", "survive: zone, never: [stale]")))
         .filteredOn(each -> each.change() == Change.WEAKER_THAN_STATED)
@@ -113,6 +116,7 @@ class VariantsTest {
   }
 
   @Test
+  @Large
   void fewLocalReadsAreNotPlannedAgainAndTheDesignSaysWhy() throws Exception {
     Design design = Examples.compare(read("us-east-1", "never: [lost]"));
 

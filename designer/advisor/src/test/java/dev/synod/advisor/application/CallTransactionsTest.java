@@ -12,6 +12,7 @@ import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
 import dev.synod.design.architecture.TransactionDesign.Role;
 import dev.synod.design.architecture.TransactionDesign.Step;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +122,7 @@ class CallTransactionsTest {
           hotel.get | ''                    | FEASIBLE   | true
           trip.hold | ''                    | FEASIBLE   | true
           """)
+  @Large
   void anIdempotentStepWithoutACompensationMustBeARead(
       String step, String route, Status status, boolean warned) throws Exception {
     String keys = route + " idempotent: yes";
@@ -140,6 +142,7 @@ class CallTransactionsTest {
   }
 
   @Test
+  @Large
   void servicesProvidersAndDataJoinInOneSagaAndOnlyOneDatabaseIsLocal() throws Exception {
     Design design =
         designWith(

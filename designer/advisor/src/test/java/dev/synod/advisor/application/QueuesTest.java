@@ -14,6 +14,7 @@ import dev.synod.design.architecture.WorkQueue;
 import dev.synod.design.architecture.WorkQueue.Carrier;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -71,6 +72,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aTaskQueueInTheDatabaseFeedsAProviderAtItsLimit() throws Exception {
     Design design = design(SCANS);
     WorkQueue queue = design.queues().getFirst();
@@ -113,6 +115,7 @@ class QueuesTest {
           PostgreSQL, SQS      | events: 1               | 1000 | ownMs: 5   | BROKER     | SQS
           MongoDB              | engine: MongoDB         | 20   | ownMs: 5   | KAFKA      | support
           """)
+  @Large
   void theSimplestCarrierThatSufficesWins(
       String have, String events, int rate, String keys, Carrier carrier, String why)
       throws Exception {
@@ -138,6 +141,7 @@ class QueuesTest {
     "peakDuration: 1h, 10min, INFEASIBLE",
     "peakDuration: 2min, 10min, FEASIBLE"
   })
+  @Large
   void aDeadlineIncludesTheWaitAfterAPeak(String peak, String limit, Status status)
       throws Exception {
     Design design = design(SCANS.replace("consumes:", "within: " + limit + ", consumes:") + peak);
@@ -146,6 +150,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aDemandThatATopicCannotMeetIsUndecided() throws Exception {
     Design design =
         design(APP.formatted("{id: sync, consumes: {topic: t}, rate: 1, fairBy: tenant}"));
@@ -154,6 +159,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aBacklogThatNeverDrainsIsNotFeasible() throws Exception {
     String endpoints =
         "{id: buy, rate: 5, calls: [{to: app.book, async: true}]}, {id: book, ownMs: 300%s}";
@@ -170,6 +176,7 @@ class QueuesTest {
     "every: 30s, INFEASIBLE",
     "'every: 30s, order: none', FEASIBLE"
   })
+  @Large
   void aJobMustEndWithinItsPeriodUnlessRunsMayOverlap(String keys, Status status) throws Exception {
     Design design =
         design(
@@ -181,6 +188,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void theDeadlineOfABatchDeterminesItsWorkers() throws Exception {
     String endpoints =
         "{id: plan, every: 1d, calls: [{to: app.render, async: true, times: 100000}]},"
@@ -195,6 +203,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aDeadlineThatIsMetByLessThanTheMeasuredErrorIsUndecided() throws Exception {
     Design design =
         design(
@@ -206,6 +215,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aQuotaBoundsABatchAndRequestsComeFirst() throws Exception {
     Design design =
         design(
@@ -220,6 +230,7 @@ class QueuesTest {
 
   @ParameterizedTest
   @CsvSource({"app, ''", "bulk, ']}\n  - {id: bulk, endpoints: ['"})
+  @Large
   void aQuotaGoesToTheQueuesThatNeedIt(String service, String boundary) throws Exception {
     Design design = design(newsletter(service, boundary.isEmpty() ? ", " : boundary, "50min"));
 
@@ -230,6 +241,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aDeadlineThatAQuotaMissesSpoilsNoOtherAndNamesTheQuota() throws Exception {
     Design design = design(newsletter("app", ", ", "36min"));
 
@@ -260,6 +272,7 @@ class QueuesTest {
 
   @ParameterizedTest
   @CsvSource({"98%, PARTIAL, retries 2", "99.5%, FEASIBLE, retries 0.6"})
+  @Large
   void aDeadlineIsOpenIfManyTasksNeedARetry(String availability, Status status, String share)
       throws Exception {
     Design design = webhooks(availability, "within: 60s");
@@ -274,6 +287,7 @@ class QueuesTest {
 
   @ParameterizedTest
   @CsvSource({"none, true", "shop, false"})
+  @Large
   void aHangingTenantHoldsAllThreadsUnlessItsOrderCapsIt(String order, boolean warned)
       throws Exception {
     Design design = webhooks("99.9%", "fairBy: shop, order: " + order);
@@ -282,6 +296,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void tooManyTasksGetTheKeysForKafkaAndNoPrediction() throws Exception {
     String file =
         APP.formatted("{id: post, rate: 500, calls: [{to: app.run, async: true}]}, {id: run}");
@@ -300,6 +315,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aStatedBurstWaitsInTheQueue() throws Exception {
     Design design =
         design(
@@ -318,6 +334,7 @@ class QueuesTest {
 
   @ParameterizedTest
   @CsvSource({"'rate: 20'", "'rate: 1, p99Ms: 200'"})
+  @Large
   void aQueueIsOfferedWithItsCostAndNeverAddedSilently(String keys) throws Exception {
     String file = APP.formatted("{id: buy, %s, calls: [orders.add, mail.send]}".formatted(keys));
     Design design = design(file);
@@ -338,6 +355,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void theSimulationHasTheWorkersAndSaysWhatItOmits() throws Exception {
     CallModels models = new CallModels(read(SCANS), design(SCANS));
 
@@ -363,6 +381,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void theHottestValueOfAColumnLimitsEveryOrderThatNamesIt() throws Exception {
     String file =
         APP.formatted(
@@ -380,6 +399,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aBurstReachesAQueueThroughOtherEndpoints() throws Exception {
     Design design =
         design(
@@ -392,6 +412,7 @@ class QueuesTest {
 
   @ParameterizedTest
   @CsvSource({"rate: 0.00001", "every: 1d"})
+  @Large
   void aBatchKeepsItsNumberOfTasksThroughTwoQueues(String trigger) throws Exception {
     Design design =
         design(
@@ -405,6 +426,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void batchesShareTheProcessorsOfTheirDatabase() throws Exception {
     Design design =
         design(
@@ -423,6 +445,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aBatchIsThrottledForTheRequestsThatShareItsDatabase() throws Exception {
     Design design =
         design(
@@ -437,6 +460,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aBatchOfEventsThatSaturatesADatabaseLeavesTheLimitsOfRequestsOpen() throws Exception {
     Design design =
         design(
@@ -458,6 +482,7 @@ class QueuesTest {
     "'order: total, ownMs: 5', PARTIAL",
     "ownMs: 500, FEASIBLE"
   })
+  @Large
   void growthExhaustsAQuotaOrAnOrderButNotThreads(String keys, Status status) throws Exception {
     Design design =
         design(
@@ -484,6 +509,7 @@ class QueuesTest {
           rate: 1, consumes: orders, calls: [mail.send, orders.add]   |
           rate: 1, consumes: orders, calls: [mail.send, stock.take]   | one after the other
           """)
+  @Large
   void aTaskIsAStepThatIsRetriedUnlessAnInvariantRefusesIt(String keys, String warning)
       throws Exception {
     String stock = "{id: stock, never: [negative], ops: [{id: take, kind: rmw, rate: 1}]}, ";
@@ -498,6 +524,7 @@ class QueuesTest {
   }
 
   @Test
+  @Large
   void aVeryLongIncidentIsSimulatedInPartAndSaysSo() throws Exception {
     String file = SCANS + "incidents: [{target: ocr, fault: slow, factor: 600, seconds: 4h}]";
     CallModels models = new CallModels(read(file), design(file));
@@ -509,6 +536,7 @@ class QueuesTest {
 
   @ParameterizedTest
   @CsvSource({"'', true", "'engines: {have: [CockroachDB]}', false"})
+  @Large
   void aJobGetsAnEngineWithATaskQueueUnlessTheTeamRunsAnother(String engines, boolean moved)
       throws Exception {
     Design design =

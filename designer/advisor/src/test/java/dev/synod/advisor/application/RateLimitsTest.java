@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ServiceDesign.RateLimit;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -170,6 +171,7 @@ class RateLimitsTest {
           rate: 1/min, p99Ms: 2s, calls: [{parallel: [{to: mail.send, times: 20}]}] | 10
           rate: 1/min, calls: [mail.send]                                           | 4
           """)
+  @Large
   void aRareCallerGetsTheShareThatItsTimeLimitNeeds(String keys, double least) throws Exception {
     Design design = besideBusyService(keys);
     double share = service(design, "rare").rateLimits().getFirst().perSecond();
@@ -181,6 +183,7 @@ class RateLimitsTest {
   }
 
   @Test
+  @Large
   void aJobIsPredictedWithTheShareOfItsService() throws Exception {
     Design design = besideBusyService("every: 24h, calls: [{to: mail.send, times: 3000}]");
     double share = service(design, "rare").rateLimits().getFirst().perSecond();

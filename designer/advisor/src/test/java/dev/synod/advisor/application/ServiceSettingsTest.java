@@ -16,6 +16,7 @@ import dev.synod.design.architecture.ServiceDesign.Endpoint;
 import dev.synod.design.architecture.ServiceDesign.Retried;
 import dev.synod.design.architecture.ServiceDesign.Risk;
 import dev.synod.design.architecture.TransactionDesign;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -187,6 +188,7 @@ class ServiceSettingsTest {
   }
 
   @Test
+  @Large
   void aTransactionOverTwoOwnersBecomesASaga() throws Exception {
     Design two = withOrders("depot.take");
 
@@ -197,6 +199,7 @@ class ServiceSettingsTest {
   }
 
   @Test
+  @Large
   void aSlowConsumerThatReplaysGetsPartitionsAndTwoWritersGetANote() throws Exception {
     Design design =
         Systems.designWith(
@@ -214,6 +217,7 @@ class ServiceSettingsTest {
   }
 
   @Test
+  @Large
   void aConsumerThatItsDatabaseSlowsGetsPartitionsAndPoolsBeyondTheLimitGetAPooler()
       throws Exception {
     Design design =
@@ -244,6 +248,7 @@ class ServiceSettingsTest {
   }
 
   @Test
+  @Large
   void aDesignWithABulkheadForEachOfManyEndpointsCanBeReadAgain() throws Exception {
     List<String> callers = new ArrayList<>();
     List<String> callees = new ArrayList<>();

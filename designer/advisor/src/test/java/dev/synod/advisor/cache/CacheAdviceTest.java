@@ -12,7 +12,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.requirements.Requirements;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class CacheAdviceTest {
         .get(region);
   }
 
-  @Integration
+  @Large
   @Test
   void aDemandedCacheIsNoReasonToCacheAnotherDataClass() throws Exception {
     Design design =
@@ -71,6 +71,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void fewStatedKeysHitMoreOftenThanAnAssumedSkewAllows() throws Exception {
     String data = ON_REDIS + ", columns: [{name: id, values: %s}]";
     ReadCache few = design(MACHINES, data.formatted("1000")).readCaches().getFirst();
@@ -81,6 +82,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void theHitRateOfFewStatedKeysIsNoGuessEvenWithAShortTtl() throws Exception {
     String data =
         "staleness: 2s, columns: [{name: id, values: %s}],"
@@ -91,6 +93,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void theFirstScalingStepOfACacheStartsFromItsNodesInAllZones() throws Exception {
     Design design = design(MANAGED + ", growth: 10x a year", ON_REDIS);
     Deployment cache = caches(design).getFirst();
@@ -103,6 +106,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void withLittleHeapStaleReadsGoToRedisInFrontOfASmallDatabase() throws Exception {
     Design design = Examples.compare(read(MANAGED + ", application: {cacheMb: 1}", PRODUCTS));
     Design forbidden = design(MANAGED, PRODUCTS + ", readCache: false");
@@ -141,6 +145,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void aColdCacheLeavesTheSameShareWhetherTheCostOfAReadIsMeasuredOrAssumed() throws Exception {
     String reads =
         "staleness: 60s, storageGb: 1, readCache: true, ops: [{id: put, kind: write, rate: 1},"
@@ -162,6 +167,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void aShortTtlWithAGuessedHitRateIsOnlyMentioned() throws Exception {
     String aurora = MANAGED.replace("PostgreSQL, Redis", "Aurora MySQL");
     String articles = "reads: 160k, writes: 100, storageGb: 100, staleness: 1s";
@@ -179,6 +185,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void aShortTtlIsUsedIfReplicasCannotCarryTheLoad() throws Exception {
     Design design = design(MANAGED, "reads: 3000k, writes: 100, storageGb: 1, staleness: 1s");
 
@@ -196,6 +203,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void onlyReadsThatMayBeStaleAreCached() throws Exception {
     Design design =
         design(
@@ -229,6 +237,7 @@ class CacheAdviceTest {
           staleness: 60s, rangeScans: true              | its hit rate is unknown
           staleness: 60s, slo: {read: {p99Ms: 2.5}}     | with cache misses, the p99 latency
           """)
+  @Large
   void aDemandThatCannotBeMetIsAConflict(String keys, String reason) throws Exception {
     Design design = design(MACHINES, "reads: 100, writes: 10, readCache: true, " + keys);
 
@@ -243,6 +252,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void avoidingRedisLeavesOnlyACacheInTheProcess() throws Exception {
     String system = MANAGED.replace(", Redis]", "], avoid: [Redis]");
 
@@ -254,6 +264,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void cachedClassesShareOneCacheThatHoldsNoStoredData() throws Exception {
     String cached = FEW + ", readCache: true";
     Design design =
@@ -274,6 +285,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void residencyKeepsTheCacheOutOfOtherRegions() throws Exception {
     Design design =
         design(
@@ -288,6 +300,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void aCacheMeetsALatencyBoundOnlyIfMissesAreRare() throws Exception {
     String system =
         "regions: [us-east-1, eu-west-1], survive: zone," + " engines: {have: [PostgreSQL]}";
@@ -313,6 +326,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void theCacheIsSizedForThePeakAndItsTrafficIsBilledForTheMean() throws Exception {
     Deployment steady = caches(design(MANAGED, ON_REDIS)).getFirst();
     Deployment peaked =
@@ -325,6 +339,7 @@ class CacheAdviceTest {
 
   @ParameterizedTest
   @CsvSource({"us-central1, Google Memorystore", "westeurope, Azure Managed Redis"})
+  @Large
   void eachCloudHasItsOwnCache(String region, String engine) throws Exception {
     Design design = design(MANAGED.replace("us-east-1", region), ON_REDIS.replace("40k", "80k"));
 
@@ -332,7 +347,7 @@ class CacheAdviceTest {
     assertThat(caches(design)).extracting(Deployment::engine).containsExactly(engine);
   }
 
-  @Integration
+  @Large
   @Test
   void theCacheCountsTowardTheBudget() throws Exception {
     double dollars = dollars(design(MANAGED, ON_REDIS));

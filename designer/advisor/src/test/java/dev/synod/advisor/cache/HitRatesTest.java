@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.design.requirements.DataClass.KeySkew;
+import dev.synod.testing.Large;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ class HitRatesTest {
 
   @ParameterizedTest
   @CsvSource({"0, 2000, 0, 1", "1.2, 2000, 0, 0.5", "0.8, 2000, 200, 20", "1, 100, 100, 5"})
+  @Large
   void theFormulaAgreesWithASimulatedCache(double zipf, double reads, double writes, double ttl) {
     int keys = 3_000;
     double[] cumulative = new double[keys];

@@ -14,7 +14,7 @@ import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.architecture.ReadCache.Change;
 import dev.synod.design.architecture.ReadCache.Variant;
 import dev.synod.design.requirements.Requirements;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -105,6 +105,7 @@ class InProcessCacheTest {
   }
 
   @Test
+  @Large
   void eachVariantCostsWhatItsRequirementsGive() throws Exception {
     Design redis = compared(PRODUCTS + ", readCache: true");
     Design flat = design("", skewed(0.8));
@@ -123,6 +124,7 @@ class InProcessCacheTest {
   }
 
   @Test
+  @Large
   void theStatedExponentAndInstancesGiveTheMinimumHitRate() throws Exception {
     ReadCache cache = cache(products);
     double minimum = cache.cold().minimumHitRate();
@@ -136,6 +138,7 @@ class InProcessCacheTest {
   }
 
   @Test
+  @Large
   void cachesShareTheHeapAndMissMoreOftenIfItIsTooSmall() throws Exception {
     Design design =
         design(
@@ -152,6 +155,7 @@ class InProcessCacheTest {
   }
 
   @Test
+  @Large
   void aCacheThatEveryDeploymentEmptiesForLongIsNotInTheProcess() throws Exception {
     Design design =
         compared(
@@ -165,6 +169,7 @@ class InProcessCacheTest {
   }
 
   @Test
+  @Large
   void aCacheThatFillsQuicklyInARollingDeploymentIsInTheProcess() throws Exception {
     Design design =
         design(
@@ -181,6 +186,7 @@ class InProcessCacheTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"read-your-writes", "monotonic-reads", "causal"})
+  @Large
   void aGuaranteeAcrossInstancesRulesItOut(String consistency) throws Exception {
     Design design =
         design("", "reads: 100, writes: 5, staleness: 60s, consistency: " + consistency + DEMANDED);
@@ -191,7 +197,7 @@ class InProcessCacheTest {
         .satisfies(conflict -> assertThat(conflict.requirements()).containsExactly("readCache"));
   }
 
-  @Integration
+  @Large
   @Test
   void bothKindsCanBeDemandedAndAreNoReasonToCacheAThirdDataClass() throws Exception {
     String few = "reads: 100, writes: 5, staleness: 60s";
@@ -224,6 +230,7 @@ class InProcessCacheTest {
   }
 
   @Test
+  @Large
   void noReadWaitsForARefresh() throws Exception {
     Design design = clients(1, 40_000);
 
@@ -233,7 +240,7 @@ class InProcessCacheTest {
     assertThat(cache(design).latency().getFirst().p999Ms()).isGreaterThan(1);
   }
 
-  @Integration
+  @Large
   @Test
   void theBestLatencyOfAConflictSaysThatItIsWithoutACache() throws Exception {
     Design design = Examples.compare(readClients(1, 20_000));

@@ -6,11 +6,13 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ReadCache;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A database that is sized for misses meets a regional RTO only with a cache in that region. */
+@Large
 class RecoveryCachesTest {
 
   private static Design design(String durability) throws Exception {

@@ -12,12 +12,14 @@ import dev.synod.engines.failure.Objective;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
 import dev.synod.engines.store.Location;
+import dev.synod.testing.Large;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The time to fill a cache counts toward a regional RTO. */
+@Large
 class WarmUpTest {
 
   private static Design design(String kind, String skew, String rto) throws Exception {

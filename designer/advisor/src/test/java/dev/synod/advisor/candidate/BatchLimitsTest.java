@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ class BatchLimitsTest {
           etcd      | us-east-1   | kind: read, batchSize: 129                    | 128 rows
           Spanner   | us-central1 | kind: write, batchSize: 50000                 | 40,000 rows
           """)
+  @Large
   void aBatchAboveTheLimitIsRefused(String engine, String region, String operation, String limit)
       throws Exception {
     assertThat(design(engine, region, operation).conflicts())

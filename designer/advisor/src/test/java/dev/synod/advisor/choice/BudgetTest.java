@@ -7,9 +7,11 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Remedy;
 import dev.synod.design.architecture.Shortfall;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** A budget decides about all that the requirements do not ask for. */
+@Large
 class BudgetTest {
 
   private static Design design(String budget, String more) throws Exception {

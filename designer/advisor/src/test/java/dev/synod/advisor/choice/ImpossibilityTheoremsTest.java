@@ -9,7 +9,7 @@ import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.NamedQuantity;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Formatting;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ class ImpossibilityTheoremsTest {
   }
 
   @Test
-  @Integration
+  @Large
   void conflictsGoAwayWhenAnyOfTheirRequirementsDoes() throws Exception {
     String ledger = "slo: {write: {p99Ms: 40}}\n    durability: {rpoSeconds: {zone: 0, region: 0}";
     List<String[]> edits =
@@ -78,6 +78,7 @@ class ImpossibilityTheoremsTest {
   }
 
   @Test
+  @Large
   void whatNoPlacementKeepsIsNamedWithTheNearestThatIsPossible() throws Exception {
     Conflict metered = conflict(Examples.design("infeasible"), "metered");
 
@@ -97,6 +98,7 @@ class ImpossibilityTheoremsTest {
   }
 
   @Test
+  @Large
   void causalConsistencyInEveryRegionIsPossibleButNotOffered() throws Exception {
     String notes =
         """
@@ -124,6 +126,7 @@ class ImpossibilityTheoremsTest {
   }
 
   @Test
+  @Large
   void anElectionThatTakesTooLongIsAConflict() throws Exception {
     String text = Files.readString(Path.of("../../examples/one-region/requirements.yaml"));
 
@@ -141,6 +144,7 @@ class ImpossibilityTheoremsTest {
   }
 
   @Test
+  @Large
   void twoRegionsReplaceEachOtherOnlyWithAThirdOrWithPeople() throws Exception {
     String text =
         """

@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Shortfall;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,7 @@ class NearestDesignTest {
   }
 
   @Test
+  @Large
   void oldValuesAreAsYoungAsPossible() throws Exception {
     Design design =
         design(

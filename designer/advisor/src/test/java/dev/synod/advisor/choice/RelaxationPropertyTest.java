@@ -9,7 +9,7 @@ import dev.synod.advisor.search.SelectedDeployment;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.Requirements.Goal;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * relaxed; it still can be met, and the first goal is met as well or better.
  */
 @Scaled
-@Integration
+@Large
 class RelaxationPropertyTest {
 
   private static final List<String> GOALS = List.of("cost-per-month", "slo-margin", "complexity");

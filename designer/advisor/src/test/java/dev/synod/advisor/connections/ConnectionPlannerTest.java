@@ -12,6 +12,7 @@ import dev.synod.design.architecture.Predicted;
 import dev.synod.design.architecture.Totals;
 import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +52,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void theReasonForAPoolerNamesTheReadPools() throws Exception {
     Design design =
         Examples.decide(
@@ -171,6 +173,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void rdsProxyIsOnTheBillAndABudgetThatItExceedsIsAConflict() throws Exception {
     double direct = dollars(postgresql("managed", ""));
     Design design =
@@ -188,6 +191,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void aRemoteReplicaGetsOnlyTheReadPoolsOfItsRegion() throws Exception {
     Design design =
         Examples.decide(
@@ -220,6 +224,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void connectionsThatNoPoolerCoversLeaveTheDesignOpen() throws Exception {
     Design design = design("eu-west-1", "machines", "MariaDB", "application: {instances: 5000}");
 

@@ -17,7 +17,7 @@ import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.KeyLimits;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +96,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void theLockIsHeldForTheStatementTheFlushesAndTheStandby() throws Exception {
     String alone = "durability: {nodeFailures: 0}";
     String standby = "durability: {rpoSeconds: {zone: 0}}";
@@ -112,6 +113,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void aVersionCheckExcludesOthersFromTheReadToTheCommit() throws Exception {
     assertHeld(design("MongoDB", one("rmw", 1) + COUNTER, CONSTANT), 0.35);
     assertHeld(design("MongoDB", one("rmw", 1) + "never: [lost]", CONSTANT), 0.35 + 3 + 2);
@@ -120,6 +122,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void redisHoldsNoLockWhileItReplicates() throws Exception {
     Design design =
         design(
@@ -139,6 +142,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void aHotRowChoosesTheEngineOnlyIfTheTeamHasNone() throws Exception {
     String seats = one("rmw", 1000) + COUNTER;
 
@@ -155,6 +159,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void allWritingOperationsShareTheRow() throws Exception {
     String two =
         "ops: [{id: take, kind: rmw, rate: 80, %1$s}, {id: give, kind: rmw, rate: 80, %1$s}], "
@@ -176,6 +181,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void insertsThatTheSequenceDoesNotNameLockItsCounterToo() throws Exception {
     String invoices =
         "ops: [{id: add, kind: insert, rate: 1}, {id: import, kind: insert, rate: 1999}],"
@@ -186,6 +192,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void theWaitForTheLockIsPartOfLatencyAndTimeouts() throws Exception {
     ClassDesign idle =
         design("PostgreSQL", one("rmw", 0.01) + COUNTER, CONSTANT).classes().getFirst();
@@ -200,7 +207,7 @@ class HotRowTest {
     assertThat(notices(busy)).contains("The hottest row of `seats`", "90% of its limit");
   }
 
-  @Integration
+  @Large
   @Test
   void aLatencyObjectiveThatTheWaitBreaksIsInfeasible() throws Exception {
     String slo = NO_MOVE + ", slo: {write: {p99Ms: 50}}";
@@ -219,6 +226,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void growthEndsWhereTheRowReachesItsLimit() throws Exception {
     Design design =
         design("PostgreSQL", one("rmw", 61) + NO_MOVE, CONSTANT + "growth: {timesPerYear: 2}");
@@ -271,6 +279,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void aTransactionHoldsTheLockUntilItsLastRoundTrip() throws Exception {
     Design design = checkout(2, "serializable");
 
@@ -282,6 +291,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void aTransactionThatOverloadsARowBecomesASagaIfItMay() throws Exception {
     Design design = checkout(20, "none");
 

@@ -12,6 +12,7 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Deployment.RunnerUp;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -144,6 +145,7 @@ class EngineChoiceTest {
   }
 
   @Test
+  @Large
   void aTeamKeepsItsPostgresqlWithShardsWhereOneServerDoesNotHoldAll() throws Exception {
     Design design = feasible(TENANTS.formatted("2 TB"));
 

@@ -6,6 +6,7 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class MysqlTopologiesTest {
           MariaDB | lost, down | mariadb-galera
           Galera  | lost       | mariadb-galera
           """)
+  @Large
   void aDataCenterWithThreeZonesGetsReplicasOfTheTeamsEngine(
       String engine, String never, String configuration) throws Exception {
     String keys = "reads: 100, writes: 10, never: [%s]".formatted(never);
@@ -46,6 +48,7 @@ class MysqlTopologiesTest {
   }
 
   @Test
+  @Large
   void aGroupSpansNearbyRegionsToSurviveTheLossOfOne() throws Exception {
     Deployment group =
         deployment(

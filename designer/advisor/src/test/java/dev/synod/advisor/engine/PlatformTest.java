@@ -7,6 +7,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.RunnerUp;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** Who runs the engines of a design: the cloud, or the team. */
@@ -64,6 +65,7 @@ class PlatformTest {
   }
 
   @Test
+  @Large
   void eitherConsidersServicesThatNobodyHasNamed() throws Exception {
     assertThat(design("platform: either").deployments().getFirst().service()).isNotNull();
     assertThat(design("").deployments().getFirst().service()).isNull();

@@ -6,6 +6,7 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +75,7 @@ class MarginsPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Large
   void aFeasibleDesignHasNoNegativeMargin(int seed) throws Exception {
     for (Design design : List.of(design(seed, false), design(seed, true))) {
       assertThat(design.margins()).isNotEmpty();
@@ -85,6 +87,7 @@ class MarginsPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Large
   void aStricterFileIsNeverCheaperOrMoreFeasible(int seed) throws Exception {
     Design loose = design(seed, false);
     Design strict = design(seed, true);

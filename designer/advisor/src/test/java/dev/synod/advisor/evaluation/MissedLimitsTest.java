@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.document.Resources;
+import dev.synod.testing.Large;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the cases in {@code verdicts.yaml}: systems that miss a limit in a way that hides well. */
+@Large
 class MissedLimitsTest {
 
   static Stream<Arguments> cases() {

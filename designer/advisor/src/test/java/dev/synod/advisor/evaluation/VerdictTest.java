@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Finding;
 import dev.synod.design.architecture.ServiceDesign;
 import dev.synod.design.architecture.TransactionDesign;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** The verdict on whole systems, from their endpoints to their rows. */
@@ -50,6 +51,7 @@ class VerdictTest {
   }
 
   @Test
+  @Large
   void aBurstDelaysOtherRequestsAndAnOptionalBurstStillOccupiesTheDatabase() throws Exception {
     Design bystander =
         dashboards(
@@ -92,6 +94,7 @@ class VerdictTest {
   }
 
   @Test
+  @Large
   void theLimitOfAnEndpointSelectsAReplicaUnlessReadsMustBeFresh() throws Exception {
     String recipes =
         MANAGED
@@ -168,6 +171,7 @@ class VerdictTest {
   }
 
   @Test
+  @Large
   void aLatencyLimitIsUnknownWithinTheErrorOfItsPredictionAndBuysHeadroomBeyondIt()
       throws Exception {
     String reads =

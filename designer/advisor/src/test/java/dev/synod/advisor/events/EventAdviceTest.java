@@ -16,6 +16,7 @@ import dev.synod.design.architecture.Topic.Settings;
 import dev.synod.design.architecture.Topic.Source;
 import dev.synod.design.architecture.Topic.Standby;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ class EventAdviceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Kafka", "msk", "Confluent Cloud", "Redpanda", "Azure Event Hubs"})
+  @Large
   void runningKafkaDoesNotAffectTheChoiceOfADatabase(String name) throws Exception {
     Design design = design(ONE + ", engines: {have: [%s]}".formatted(name), ORDERS);
 
@@ -57,6 +59,7 @@ class EventAdviceTest {
 
   @ParameterizedTest
   @CsvSource({"PostgreSQL, false", "RDS for PostgreSQL, false", "MySQL, true", "MariaDB, true"})
+  @Large
   void aCleanupThatCannotSeeTheRelayIsReported(String engine, boolean reported) throws Exception {
     Design design =
         design(
@@ -88,6 +91,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void aStoredClassGetsAnOutboxWhoseWritesLoadTheDatabase() throws Exception {
     String measured = ONE + TEAM + ", nodes: {readsPerSecond: 5000, writesPerSecond: 1000}";
     Design design = design(measured, ORDERS + ", events: {consumers: 2, retention: 3d}");
@@ -102,6 +106,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void synodsRelayCostsNoConnectorAndResumesWithTheDatabase() throws Exception {
     String orders = ORDERS + ", events: 1, never: [lost, down]";
     Design own = design(ONE + ", engines: {have: [PostgreSQL]}", orders);
@@ -127,6 +132,7 @@ class EventAdviceTest {
           PostgreSQL           | 5    |     | rpoSeconds: {region: 600} | second Kafka
           MariaDB              | 5    |     | rtoSeconds: {zone: 60}    | Galera
           """)
+  @Large
   void debeziumIsSelectedForAStatedReason(
       String have, int rate, @Nullable String keys, @Nullable String durability, String reason)
       throws Exception {
@@ -145,6 +151,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void theTopicsOfOneDatabaseCountTogetherTowardTheLimitOfSynodsRelay() throws Exception {
     String half =
         "reads: 5, events: 1, writes: " + (long) (0.6 * RelayChoice.MAX_EVENTS_PER_SECOND);
@@ -171,6 +178,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void theBudgetIncludesKafka() throws Exception {
     String events = ORDERS + ", events: 2";
 
@@ -202,6 +210,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void otherEnginesUseTheirChangeStreamOrAreNotCovered() throws Exception {
     Design mongodb = design(ONE, ORDERS + ", events: 1, engine: MongoDB");
     Design etcd = design(ONE, ORDERS + ", events: 1, engine: etcd");
@@ -212,6 +221,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void onlyATopicThatDebeziumFeedsSurvivesItsRegionWithoutAMirror() throws Exception {
     String recovery =
         ", events: 1, durability: {rpoSeconds: {region: 60}, rtoSeconds: {region: 1h}}";
@@ -296,6 +306,7 @@ class EventAdviceTest {
     "us-east-1, managed, PostgreSQL, 180",
     "us-east-1, machines, PostgreSQL, 120"
   })
+  @Large
   void aRelayThatKeepsItsPositionMeetsAZoneRtoOfFiveMinutes(
       String region, String platform, String engine, double seconds) throws Exception {
     Design design =
@@ -310,6 +321,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void aRelayThatNeedsAResetMissesAnRtoThatTheUserWrote() throws Exception {
     String galera = ONE + ", platform: machines, engines: {have: [MariaDB, Kafka]}";
     String orders = ORDERS + ", events: 1, ";
@@ -356,6 +368,7 @@ class EventAdviceTest {
           events: {order: total}                            | events.order
           events: {retention: 1d}, expiresAfter: 1h         | expiresAfter
           """)
+  @Large
   void aRequirementThatTheTopicMissesIsUndecided(String keys, String missed) throws Exception {
     Design design = design(TWO, "writes: {us-east-1: 5000}, " + keys);
 

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Remedy;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class AssumedFiguresTest {
 
   @ParameterizedTest
   @CsvSource({"10, rests on the assumed fsync latency", "13, narrowly misses"})
+  @Large
   void aMissWithAnAssumedFsyncLatencyIsUndecidedAndItsRemedyNamesTheLatencyThatMeetsTheLimit(
       int millis, String doubt) throws Exception {
     Design design = Examples.compare(read(POSTGRESQL, WRITES.formatted(millis)));
@@ -72,6 +74,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void aMeasuredFsyncLatencyCanRuleTheEngineOut() throws Exception {
     Design design = writesWithin(10, "nodes: {fsyncMs: {p50: 1, p99: 10}}");
 
@@ -79,6 +82,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void shardsForAssumedIoComeWithTheAdviceToMeasureFirst() throws Exception {
     String keys = "storageGb: 20, reads: 100, writes: 20k";
     String top = "platform: managed\n";
@@ -108,6 +112,7 @@ class AssumedFiguresTest {
         "PostgreSQL | us-east-1 | 'platform: managed\nnodes: {availability: 0.999}' | 99.99% |"
             + " RDS | regions.zoneAvailability"
       })
+  @Large
   void assumedFailureRatesLeaveTheTargetUnknownAndNameTheRatesThatMeetIt(
       String have, String regions, String top, String target, String engine, String key)
       throws Exception {
@@ -119,6 +124,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void anAssumedCpuCostLeavesIndivisibleDataOnItsEngineUntilItIsStated() throws Exception {
     String keys =
         INDIVISIBLE
@@ -143,6 +149,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void aNarrowMissDoesNotMoveDataFromAServiceToOwnNodes() throws Exception {
     assertThat(engine(having("RDS for PostgreSQL", "us-east-1", "", available("99.99%"))))
         .contains("RDS");
@@ -158,6 +165,7 @@ class AssumedFiguresTest {
 
   @ParameterizedTest
   @CsvSource({"5, PostgreSQL, true", "120, PostgreSQL, false", "120, DynamoDB, true"})
+  @Large
   void aSlowQueryIsNotPricedAsAKeyLookupOnAnotherEngine(int millis, String have, boolean dynamodb)
       throws Exception {
     String keys =
@@ -185,6 +193,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void largeValuesGetTheClosestDesignAndTheAdviceToUseObjectStorage() throws Exception {
     Design design =
         design(
@@ -231,6 +240,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void theSummaryOffersLastWriteWinsIfThatAllowsACheaperEngine() throws Exception {
     String top = "engines: {avoid: [DynamoDB]}";
     String keys = "reads: 2k, writes: 200k, never: [lost]";
@@ -246,6 +256,7 @@ class AssumedFiguresTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"notice", "notice.board"})
+  @Large
   void theNameOfADataClassDoesNotTurnItsAssumptionsIntoNotices(String name) throws Exception {
     String text =
         """

@@ -15,7 +15,7 @@ import dev.synod.design.architecture.Design.Undecided;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Scaled
-@Integration
+@Large
 class EngineChoicePropertyTest {
   private static final List<String> PLAIN = List.of("first", "second");
   private static final List<String> SUGGESTIVE =

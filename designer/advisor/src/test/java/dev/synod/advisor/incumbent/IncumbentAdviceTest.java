@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Design.Undecided;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,7 @@ class IncumbentAdviceTest {
   }
 
   @Test
+  @Large
   void aNarrowMissOfAPredictionIsUndecidedOnTheSameEngine() throws Exception {
     String bound = "never: [lost], slo: {write: 13ms}";
     Design design = design(ONE, "platform: managed", have("PostgreSQL"), orders(bound));
@@ -90,6 +92,7 @@ class IncumbentAdviceTest {
   }
 
   @Test
+  @Large
   void aRealLimitIsNamedWithTheBestDesignOnThePresentEngine() throws Exception {
     Design design =
         compared(
@@ -103,6 +106,7 @@ class IncumbentAdviceTest {
   }
 
   @Test
+  @Large
   void aRedisTeamIsToldWhichLineKeepsRedis() throws Exception {
     Design design = design(ONE, have("Redis"), orders("never: [down]"));
     Design lossy =
@@ -114,6 +118,7 @@ class IncumbentAdviceTest {
   }
 
   @Test
+  @Large
   void mysqlBeyondOnePrimaryIsShardedAndSmallDataIsNot() throws Exception {
     Design design =
         design(
@@ -145,6 +150,7 @@ class IncumbentAdviceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Oracle", "SQL Server", "Vitess"})
+  @Large
   void anUnsupportedDatabaseIsNamedAndTheRestIsDesigned(String engine) throws Exception {
     Design design =
         design(
@@ -192,6 +198,7 @@ class IncumbentAdviceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"reads: 300, writes: 100", "reads: 3000, writes: 500"})
+  @Large
   void invariantsGoToARelationalDatabase(String rates) throws Exception {
     Design design =
         design(
@@ -206,6 +213,7 @@ class IncumbentAdviceTest {
   }
 
   @Test
+  @Large
   void theSummarySaysWhatSurvivingARegionCosts() throws Exception {
     String regions = "regions: [us-east-1, eu-west-1]";
     String data =

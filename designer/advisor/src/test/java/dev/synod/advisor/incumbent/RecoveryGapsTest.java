@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class RecoveryGapsTest {
     "'westeurope, northeurope', managed, Azure Managed Redis, Azure Managed Redis, geo-replication",
     "'us-east-1, eu-west-1', machines, Redis, Redis, REPLICAOF"
   })
+  @Large
   void sessionsStayOnARedisWhoseReplicationSynodLacks(
       String regions, String platform, String have, String engine, String answer) throws Exception {
     Design design = sessions(regions, platform, have, RECOVERED);
@@ -105,6 +107,7 @@ class RecoveryGapsTest {
     "'{rpoSeconds: {zone: 0}}', can lose recent writes",
     "'{rtoSeconds: {region: 1min}}', failover to another region is manual"
   })
+  @Large
   void sessionsLeaveRedisOnlyWithTheReason(String durability, String reason) throws Exception {
     Design design =
         sessions("us-east-1, us-east-2, us-west-2", "either", "ElastiCache", durability);
@@ -138,6 +141,7 @@ class RecoveryGapsTest {
   }
 
   @Test
+  @Large
   void anRtoThatIsMissedByASecondIsNotMet() throws Exception {
     Design design = accounts("", "59s");
 
@@ -149,6 +153,7 @@ class RecoveryGapsTest {
   }
 
   @Test
+  @Large
   void anOpenRtoStatesWhatIsReachedAndWhatWouldMeetIt() throws Exception {
     Design design = Advisor.advise(accountRequirements("Aurora PostgreSQL", "60s"), "test");
 

@@ -7,6 +7,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class StatedLimitsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"never: [lost, down]", "durability: {nodeFailures: 1}"})
+  @Large
   void aSiteWithOneZoneIsToldToListItsHostsAsZones(String keys) throws Exception {
     Design design = design(SITE.formatted("room"), "MariaDB", LOAD + keys);
 
@@ -67,6 +69,7 @@ class StatedLimitsTest {
   }
 
   @Test
+  @Large
   void zonesAreNotBlamedForAnotherConflict() throws Exception {
     Design design = design(SITE.formatted("room"), "PostgreSQL", LOAD + "slo: {write: 0.01ms}");
 
@@ -91,6 +94,7 @@ class StatedLimitsTest {
   }
 
   @Test
+  @Large
   void aToolIsNotedOnlyIfTheDesignDoesNotIncludeIt() throws Exception {
     String have = "PostgreSQL, Kafka, Debezium";
 

@@ -9,12 +9,14 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Environment;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Large
 class EnvironmentDefaultsTest {
 
   private static Design asymmetric(String oneWay) throws Exception {

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Totals.Item;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void littleLoadGetsSmallMachinesAndMuchLoadLargeOnes() throws Exception {
     Design little = design("us-east-1", "20", "5", "1", "");
     Design much = design("us-east-1", "5k", "1k", "100", "");
@@ -57,6 +59,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void pricesAreThoseOfTheRegion() throws Exception {
     double virginia = dollars(design("us-east-1", "1k", "200", "10", ""));
     double saoPaulo = dollars(design("sa-east-1", "1k", "200", "10", ""));
@@ -67,6 +70,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void costsAreGivenByKindAndForCommitments() throws Exception {
     Design design = design("us-east-1", "1k", "200", "1000", "");
 
@@ -93,6 +97,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void anEngineMayHaveItsOwnMachines() throws Exception {
     Design design = design("{overrides: [{engine: postgres, type: r6i.2xlarge}]}");
 
@@ -117,6 +122,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void aMeasuredSpeedHoldsWhateverTheSizeOfTheData() throws Exception {
     String nodes =
         "nodes: {types: [{name: m6i.xlarge}],"
@@ -145,6 +151,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void theGivenPriceIsThatOfTheRegion() throws Exception {
     double listed = dollars(design("eu-west-1", "1k", "200", "10", ""));
 

@@ -11,6 +11,7 @@ import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.DataClass.Semantics;
 import dev.synod.design.requirements.DataClass.StateKind;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.List;
@@ -118,6 +119,7 @@ class AnalysisTest {
     "LOWER_BOUND, x >= 999000, COUNTER, RMW, No, x >= 999000",
     "LOWER_BOUND, x >= 1000000, COUNTER, RMW, No, x >= 1000000",
   })
+  @Large
   void whatIsOfTheLanguageIsDecidedAsItStands(
       InvariantType type,
       String expr,
@@ -211,6 +213,7 @@ class AnalysisTest {
   }
 
   @Test
+  @Large
   void strangeIdsAndExpressionsDoNoHarm() {
     SplittableRandom random = new SplittableRandom(1);
     for (String expr :

@@ -3,11 +3,13 @@ package dev.synod.advisor.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class ConfluenceCheckPropertyTest {
 
   private static final int PROBLEMS = Cases.of(60, 166);

@@ -2,6 +2,7 @@ package dev.synod.advisor.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,6 +16,7 @@ class InvariantParserFuzzTest {
   private static final List<String> WORDS = List.of(TEXT.split(" "));
 
   @Test
+  @Large
   void anyTextIsReadOrRefused() {
     int read = 0;
     for (int seed = 0; seed < 10_000; seed++) {

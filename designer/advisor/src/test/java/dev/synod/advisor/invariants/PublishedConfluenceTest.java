@@ -3,6 +3,7 @@ package dev.synod.advisor.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.advisor.PublishedTable;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,7 @@ class PublishedConfluenceTest {
 
   @ParameterizedTest
   @MethodSource("rows")
+  @Large
   void everyPublishedRowIsDecidedAsPublished(PublishedTable.Row row) {
     String expected = row.text("I_confluent");
     Matcher some = Pattern.compile("(\\d+) of (\\d+) I-confluent;.*\\((.*)\\)").matcher(expected);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.core.topology.Delay;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,7 @@ class DistributionTest {
   }
 
   @Test
+  @Large
   void orderStatisticsOfDifferentSpansAreThoseOfAllOutcomes() {
     for (int seed = 0; seed < 200; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

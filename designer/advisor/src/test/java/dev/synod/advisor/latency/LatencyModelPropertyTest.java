@@ -14,25 +14,24 @@ import dev.synod.design.architecture.Environment;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.Requirements;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What a design predicts, against hundreds of thousands of operations by chance. */
+@Large
 class LatencyModelPropertyTest {
 
   private static final int SAMPLES = 400_000;
 
   @Test
-  @Integration
   void theShopsOrders() throws Exception {
     verify(Examples.design("shop"), 0, List.of("us-east-1", "us-west-2"));
   }
 
   @Test
-  @Integration
   void theShopsPaymentsWithFiveVoters() throws Exception {
     verify(Examples.design("shop"), 2, List.of("eu-central-1"));
   }
@@ -43,7 +42,6 @@ class LatencyModelPropertyTest {
   }
 
   @Test
-  @Integration
   void linksThatDifferByDirection() throws Exception {
     verify(withRaft("asymmetric"), 0, List.of("c"));
   }

@@ -3,6 +3,7 @@ package dev.synod.advisor.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.synod.testing.Large;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the predicted wait for a lock with a simulation of the queue. */
+@Large
 class LockWaitPropertyTest {
 
   private static final int WRITES = 400_000;

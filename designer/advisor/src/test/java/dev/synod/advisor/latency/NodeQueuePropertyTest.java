@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.advisor.latency.NodeQueue.Calls;
+import dev.synod.testing.Large;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -16,6 +17,7 @@ class NodeQueuePropertyTest {
   private static final int SAMPLES = 200_000;
 
   @Test
+  @Large
   void waitsAreThoseOfSeveralServersThatShareOneLine() {
     int seed = 1;
     for (int servers : new int[] {1, 2, 16}) {

@@ -10,6 +10,7 @@ import dev.synod.advisor.replication.ReplicaGroup;
 import dev.synod.advisor.replication.Scheme;
 import dev.synod.advisor.replication.Scheme.LeaderReads;
 import dev.synod.design.architecture.ClassDesign.Access;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Latencies of quorums between regions as published with fantoch's bote, every row. */
+@Large
 class PublishedPlacementTest {
 
   private static final Pattern SIZE = Pattern.compile("fast quorum size (\\w+) n=(\\d+) f=(\\d+)");

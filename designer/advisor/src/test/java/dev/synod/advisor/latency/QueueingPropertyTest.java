@@ -7,6 +7,7 @@ import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.Environment;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ class QueueingPropertyTest {
   private static final int POINTS = 1 << 14;
 
   @Test
+  @Large
   void delaysOfAnOrderedLinkAreThoseOfMessagesThatDoNotOvertake() {
     List<Delay> delays =
         List.of(
@@ -77,6 +79,7 @@ class QueueingPropertyTest {
   }
 
   @Test
+  @Large
   void waitsForADiskAreThoseOfAGroupCommit() {
     List<Delay> syncs =
         List.of(

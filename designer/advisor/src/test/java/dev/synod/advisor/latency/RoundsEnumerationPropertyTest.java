@@ -3,6 +3,7 @@ package dev.synod.advisor.latency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Two rounds of quorums of which the second may be left out, against all outcomes there are. */
+@Large
 class RoundsEnumerationPropertyTest {
 
   private static final long SEED = 720;

@@ -10,14 +10,14 @@ import dev.synod.advisor.replication.Scheme.Promotion;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** What every scheme's latency is, against a million operations by chance. */
-@Integration
+@Large
 class SchemeLatencyPropertyTest {
 
   private static final long SEED = 72;

@@ -7,6 +7,7 @@ import dev.synod.core.topology.Place;
 import dev.synod.core.topology.Topology;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * What others' operations add: messages that may not overtake, and disks that are busy, event by
  * event. Each scheme's messages and syncs are counted here as its description says.
  */
+@Large
 class SchemeTrafficPropertyTest {
 
   private static final int SAMPLES = 300_000;

@@ -7,6 +7,7 @@ import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Predicted;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class CallPoliciesPropertyTest {
           + " none, maxMs: %d}]\n";
 
   @Test
+  @Large
   void theDeadlineCoversAllAttemptsAndWaitsAndNoGoodCallIsCut() throws Exception {
     SplittableRandom random = new SplittableRandom(81);
     for (int run = 0; run < 400; run++) {
@@ -45,6 +47,7 @@ class CallPoliciesPropertyTest {
   }
 
   @Test
+  @Large
   void limitsDoNotShrinkWithMoreLoad() throws Exception {
     SplittableRandom random = new SplittableRandom(82);
     for (int run = 0; run < 40; run++) {

@@ -3,7 +3,7 @@ package dev.synod.advisor.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
@@ -14,6 +14,7 @@ class ConcurrencyLimitsPropertyTest {
   private static final int CALLS = 400_000;
 
   @Test
+  @Large
   void fewCallsFindTheLimitReachedHoweverLongTheyTake() {
     SplittableRandom random = new SplittableRandom(71);
     for (int run = 0; run < 12; run++) {
@@ -30,7 +31,7 @@ class ConcurrencyLimitsPropertyTest {
     }
   }
 
-  @Integration
+  @Large
   @Test
   void fewOfThoseLetInWaitTooLongHoweverManyCome() {
     SplittableRandom random = new SplittableRandom(72);

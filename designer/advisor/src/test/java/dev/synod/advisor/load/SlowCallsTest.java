@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class SlowCallsTest {
 
   @ParameterizedTest
   @CsvSource({"read", "aggregate"})
+  @Large
   void aLongReadOnAStandbyGetsANoticeAboutBloat(String kind) throws Exception {
     Design design = design("kind: %s, durationMs: 15min, staleness: 30min".formatted(kind));
 
@@ -46,6 +48,7 @@ class SlowCallsTest {
   }
 
   @Test
+  @Large
   void aReadOfSecondsOnAStandbyGetsANotice() throws Exception {
     Design design = design("kind: read, durationMs: 2s, staleness: 30min");
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.partitioning.workload.Workload;
+import dev.synod.testing.Large;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +15,7 @@ class ZipfTest {
   private static final double EXACT = 1e-10; // per cent: 1e-12 of the value
 
   @Test
+  @Large
   void theNormalisationIsTheSumOfAllTerms() {
     SplittableRandom random = new SplittableRandom(61);
     for (int run = 0; run < 400; run++) {

@@ -17,6 +17,7 @@ import dev.synod.design.requirements.DataClass.KeySkew;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.OperationBuilder;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -69,6 +70,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void dataThatFitsOnePrimaryOnlyWithoutItsRegionalRecoveryIsSharded() throws Exception {
     Design design =
         design(
@@ -93,6 +95,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aCompatibleProductWithLargerVolumesIsNoReasonToOmitShards() throws Exception {
     Design design =
         design(
@@ -109,6 +112,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aTransactionThatWritesABatchOfAccountsRulesOutShards() throws Exception {
     Design design =
         design(
@@ -130,6 +134,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aLoadBeyondTheLargestPrimaryGetsShardsOnTheSameEngineAndPaysForEach() throws Exception {
     Design design = mail(150_000, "", "");
     Deployment shard = design.deployments().getFirst();
@@ -149,6 +154,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void growthBringsShardsOnlyIfOnePrimarySaturatesWithinAYear() throws Exception {
     assertThat(mail(10_000, "", "growth: 1.5x a year").deployments().getFirst().copies()).isOne();
     assertThat(moves(mail(10_000, "", "growth: 8x a year")))
@@ -156,6 +162,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void shardsAreDoubledUntilTheyLastForTheWholeYear() throws Exception {
     Design design =
         design(
@@ -171,6 +178,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void insertsOfAStatedSizeThatFillTheLargestVolumeWithinAYearBringShards() throws Exception {
     String posts =
         ONE_REGION
@@ -182,6 +190,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void anInvariantAcrossAccountsRulesOutShards() throws Exception {
     String numbered =
         "invariants: [{id: numbered, expr: gapless(number), type: sequence, ops: [add]}]";
@@ -197,6 +206,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aSumAllowsOnlyShardsThatKeepItsEntriesWithTheirTotal() throws Exception {
     String ledger =
         ONE_REGION
@@ -236,6 +246,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aTransferBetweenAccountsRulesOutShards() throws Exception {
     Design design =
         design(
@@ -257,6 +268,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aLookupWithoutTheKeyWaitsForTheSlowestShard() throws Exception {
     Design design =
         design(
@@ -300,6 +312,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void onlyATenantThatWouldFillItsShardGetsADatabase() throws Exception {
     Design large = mail(200_000, "columns: [{name: account, values: 50k, hottest: 15%}]", "");
     Design small = mail(200_000, "columns: [{name: account, values: 50k, hottest: 0.5%}]", "");
@@ -327,6 +340,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aTransferThatMayBeASagaIsOneAcrossShards() throws Exception {
     Design design =
         accounts(
@@ -353,11 +367,13 @@ class DivisionsTest {
         "'' | transactions: [{id: t, isolation: snapshot, atomicity: none, steps: [accounts.debit,"
             + " accounts.credit]}]"
       })
+  @Large
   void aRuleAcrossRowsRulesOutShards(String ofClass, String ofSystem) throws Exception {
     assertThat(accounts(ofClass, ofSystem).deployments()).allMatch(each -> each.copies() == 1);
   }
 
   @Test
+  @Large
   void tasksOnShardsAreUndecided() throws Exception {
     Design design =
         accounts(
@@ -398,6 +414,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void homeRegionsMeetALimitButAreFeasibleOnlyIfTheUserConfirmsThem() throws Exception {
     Design assumed = wallets("");
     Design stated = wallets("homeBy: user");
@@ -416,6 +433,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aLookupWithoutTheHomeKeyIsUndecided() throws Exception {
     assertThat(wallets("homeBy: shop").undecided())
         .extracting(Design.Undecided::id)
@@ -423,6 +441,7 @@ class DivisionsTest {
   }
 
   @Test
+  @Large
   void aUniqueValueAcrossUsersRulesOutHomeRegions() throws Exception {
     Design design =
         wallets(

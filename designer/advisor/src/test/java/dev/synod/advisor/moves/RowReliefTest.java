@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Predicted.HotRow;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
 import dev.synod.design.requirements.RowMove;
 import dev.synod.design.requirements.RowMove.Kind;
+import dev.synod.testing.Large;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aDeclaredCounterIsSplitAndItsReadsCostMore() throws Exception {
     Design design = design(takes(900) + COUNTER);
 
@@ -92,6 +94,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void slotsAreRuledOutIfATransactionOrAnIndexNeedsTheTotal() throws Exception {
     String reading =
         "transactions: [{id: buy, isolation: serializable, atomicity: required, steps: [items.look,"
@@ -155,6 +158,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void anUpdateThatIsNotDeclaredAnIncrementIsBatched() throws Exception {
     Design design = design(takes(900) + "never: [lost]");
 
@@ -165,6 +169,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aBoundedQuantityGetsEscrowEvenIfItIsDeclaredACounter() throws Exception {
     assertThat(move(design(takes(900) + "never: [negative], " + COUNTER)).kind())
         .isEqualTo(Kind.ESCROW);
@@ -172,6 +177,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void twoBoundsOrAnOverwriteRuleOutEscrow() throws Exception {
     String range = "invariants: [{id: range, type: lower-bound, expr: 0 <= n <= 9, ops: [take]}]";
 
@@ -191,6 +197,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void theWaitForABatchGrowsWithTheInstances() throws Exception {
     Design few = design("PostgreSQL", takes(900) + "key: id", "application: {instances: 3}");
     Design many = design("PostgreSQL", takes(900) + "key: id", "application: {instances: 12}");
@@ -200,6 +207,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void batchesThatMissALatencyLimitAreNotFeasible() throws Exception {
     String limited = takes(900) + "slo: {write: {p99Ms: 150}}";
 
@@ -208,6 +216,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aStepOfATransactionGetsEscrowButNoBatches() throws Exception {
     Design stock = design("PostgreSQL", takes(900) + STOCK, CHECKOUT.formatted(900));
 
@@ -218,12 +227,14 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aRowThatOnlyATransactionOverloadsGetsAMove() throws Exception {
     assertThat(move(design("PostgreSQL", takes(110) + STOCK, CHECKOUT.formatted(110))).kind())
         .isEqualTo(Kind.ESCROW);
   }
 
   @Test
+  @Large
   void aTransitionAndEventsRuleOutEveryMove() throws Exception {
     String flow = "invariants: [{id: flow, type: transition, expr: a -> b -> a, ops: [take]}]";
 
@@ -239,6 +250,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aRowThatIsNearItsLimitOrWillReachItGetsAMove() throws Exception {
     assertThat(move(design(takes(70) + STOCK)).size()).isEqualTo(4);
     assertThat(move(design("PostgreSQL", takes(40) + STOCK, "growth: 5x a year")).size())
@@ -246,6 +258,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void lockWaitsThatMissALatencyLimitGetAMove() throws Exception {
     assertThat(items(design(takes(50) + STOCK)).rowMove()).isEmpty();
     assertThat(move(design(takes(50) + STOCK + ", slo: {write: {p99Ms: 30}}")).kind())

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.CallPolicy;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class QuorumDefaultTest {
         "reads: 200, writes: 200, never: [stale, down]",
         "ops: [{id: get, kind: read, rate: 200}, {id: add, kind: insert, rate: 200}]"
       })
+  @Large
   void appendsAndOverwritesUseQuorums(String keys) throws Exception {
     Design design = design("us-east-1", "Cassandra", keys);
 
@@ -65,6 +67,7 @@ class QuorumDefaultTest {
           reads: 200, writes: 200, never: [lost]             | add `conflict: lww`
           ops: [{id: edit, kind: rmw, rate: 200}]            | read-modify-write
           """)
+  @Large
   void lightweightTransactionsComeWithTheirReason(String keys, String reason) throws Exception {
     Design design = design("us-east-1", "Cassandra", keys);
 
@@ -73,6 +76,7 @@ class QuorumDefaultTest {
   }
 
   @Test
+  @Large
   void inSeveralRegionsTheGuaranteeIsLocal() throws Exception {
     Design design =
         design(

@@ -6,9 +6,11 @@ import dev.synod.advisor.Examples;
 import dev.synod.advisor.search.Progress;
 import dev.synod.advisor.workload.SystemModel;
 import dev.synod.design.architecture.Design;
+import dev.synod.testing.Large;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
 class ExplanationTest {
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.synod.design.architecture.ClassDesign.Survival;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class FailureVerdictsTest {
     "managed, aurora mysql, aurora-mysql, 60",
     "either, PostgreSQL, rds-postgresql, 120"
   })
+  @Large
   void aProviderFailsOverInARegionWithTwoZones(
       String platform, String engine, String id, double seconds) throws Exception {
     Design design =

@@ -9,6 +9,7 @@ import dev.synod.advisor.workload.SystemModel;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Formatting;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,7 @@ class PlannerTest {
   }
 
   @Test
+  @Large
   void aHotRowThatHidesAnOutgrownPrimaryGetsBothMoves() throws Exception {
     Plan plan = plan(COUNTER.formatted(200_000), 10);
 
@@ -150,6 +152,7 @@ class PlannerTest {
   }
 
   @Test
+  @Large
   void dataReturnsToTheEngineOfTheTeamUnlessThatCannotMeetARequirement() throws Exception {
     String system =
         """

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.advisor.PublishedTable;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every published figure of quoracle, computed from what its row says. */
+@Large
 class PublishedQuoracleTest {
 
   static List<PublishedTable.Row> rows() {

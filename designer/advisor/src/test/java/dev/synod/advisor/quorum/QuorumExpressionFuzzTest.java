@@ -3,12 +3,14 @@ package dev.synod.advisor.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is given to the parser, it is an expression or one clear error. */
 @Scaled
+@Large
 class QuorumExpressionFuzzTest {
 
   private static final int CASES = Cases.of(6_000, 30_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,7 @@ class QuorumExpressionTest {
 
   @Test
   @Scaled
+  @Large
   void randomExpressionsAreReadBack() {
     for (int seed = 0; seed < Cases.of(2_000, 20_000); seed++) {
       QuorumExpression expression = new RandomQuorums(seed).expression(20, 4);

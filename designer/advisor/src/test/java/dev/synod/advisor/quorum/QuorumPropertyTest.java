@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ class QuorumPropertyTest {
   }
 
   @Test
+  @Large
   void minimalQuorumsAreThoseOfAllSets() {
     for (int seed = 0; seed < CASES; seed++) {
       QuorumExpression expression = new RandomQuorums(seed).expression(NODES, 3);
@@ -75,6 +77,7 @@ class QuorumPropertyTest {
   }
 
   @Test
+  @Large
   void resilienceIsTheMostFailuresThatLeaveAQuorum() {
     for (int seed = 0; seed < CASES; seed++) {
       QuorumExpression expression = new RandomQuorums(seed).expression(NODES, 3);
@@ -95,6 +98,7 @@ class QuorumPropertyTest {
   }
 
   @Test
+  @Large
   void resilientQuorumsAreMinimalAmongThoseThatSurvive() {
     for (int seed = 0; seed < CASES; seed++) {
       RandomQuorums random = new RandomQuorums(seed);
@@ -108,6 +112,7 @@ class QuorumPropertyTest {
   }
 
   @Test
+  @Large
   void failureProbabilitiesAreSumsOverAllSets() {
     for (int seed = 0; seed < CASES; seed++) {
       RandomQuorums random = new RandomQuorums(seed);

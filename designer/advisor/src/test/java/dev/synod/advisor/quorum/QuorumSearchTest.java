@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -89,6 +90,7 @@ class QuorumSearchTest {
   }
 
   @Test
+  @Large
   void theFamilyHasEachSystemOnce() {
     for (int nodes = 2; nodes <= 5; nodes++) {
       int[] counts = new int[nodes];
@@ -118,6 +120,7 @@ class QuorumSearchTest {
   }
 
   @Test
+  @Large
   void theBestIsTheBestOfAllSystems() {
     List<QuorumExpression> systems = List.copyOf(distinct(4).values());
     for (int seed = 0; seed < CASES; seed++) {

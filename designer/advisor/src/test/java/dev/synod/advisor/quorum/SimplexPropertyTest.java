@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -69,6 +70,7 @@ class SimplexPropertyTest {
   }
 
   @Test
+  @Large
   void optimaAndInfeasibilityAreThoseOfOjAlgo() {
     int infeasible = 0;
     for (int seed = 0; seed < CASES; seed++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,6 +147,7 @@ class StrategyPropertyTest {
   }
 
   @Test
+  @Large
   void optimaAreThoseOverAllSetsThatSurvive() {
     int infeasible = 0;
     for (int seed = 0; seed < CASES; seed++) {

@@ -21,6 +21,7 @@ import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
 import dev.synod.engines.catalog.EngineConfiguration.Promotion;
 import dev.synod.engines.catalog.RecoverySupport;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,7 @@ class RecoveryTest {
 
   @ParameterizedTest
   @CsvSource({"10, patroni-synchronous", "15, patroni"})
+  @Large
   void anRpoBelowPatronisFencingTimeNeedsSynchronousStandbys(int rpo, String engine)
       throws Exception {
     assertThat(Examples.decide(failingOverWithin(rpo)).deployments().getFirst().id())
@@ -148,6 +150,7 @@ class RecoveryTest {
         "eu-west-2, us-west-2 | 1h",
         "europe-west1, europe-west4 | 1h"
       })
+  @Large
   void aReplicaIsUsedWhereTheProvidersBackupsAreTooOldOrCannotGo(String regions, String rpo)
       throws Exception {
     Design design = design(regions, MANAGED, rpo, "4h");
@@ -163,6 +166,7 @@ class RecoveryTest {
         "europe-west1, europe-west4 | 1s | a cross-region replica has an RPO of 5 s",
         "westeurope | 1h | needs a replica or backups elsewhere"
       })
+  @Large
   void whatTheProviderDoesNotOfferIsNotFeasible(String regions, String rpo, String reason)
       throws Exception {
     Design design = design(regions, MANAGED, rpo, "4h");
@@ -219,6 +223,7 @@ class RecoveryTest {
   }
 
   @Test
+  @Large
   void backupsStayWhereEveryClassInThemMayBe() throws Exception {
     String orders = orders("eu-west-1", "1h", "4h", "");
     String people = "{id: people, reads: {eu-west-1: 1}, residency: {mustStayIn: [EU]}}";

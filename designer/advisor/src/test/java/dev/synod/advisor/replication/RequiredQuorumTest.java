@@ -9,6 +9,7 @@ import dev.synod.advisor.replication.Scheme.Promotion;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.partitioning.hash.Draws;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ class RequiredQuorumTest {
 
   /** A twin that draws every cause: a leader of five at 2-2-1. */
   @Test
+  @Large
   void aTwinThatDrawsEveryCauseAgrees() {
     List<Place> places = new ArrayList<>();
     for (String name : List.of("a1", "a2", "b1", "b1", "c1")) {

@@ -14,6 +14,7 @@ import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.architecture.Sharding;
 import dev.synod.design.architecture.Topic;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -184,6 +185,7 @@ class DesignRisksTest {
   }
 
   @Test
+  @Large
   void aFailureThatATopicSurvivesWithoutABoundOnItsLossIsNamed() throws Exception {
     Topic lossy =
         RecordCodec.with(

@@ -12,6 +12,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Finding;
 import dev.synod.design.architecture.Finding.Severity;
 import dev.synod.design.architecture.Implementation;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -110,6 +111,7 @@ class FindingsTest {
   }
 
   @Test
+  @Large
   void theNameOfADataClassDoesNotMakeItTheSubjectOfOtherFindings() throws Exception {
     String text =
         """
@@ -131,6 +133,7 @@ class FindingsTest {
   }
 
   @Test
+  @Large
   void aConflictHasTheMarginOfItsWorstShortfall() throws Exception {
     Design design = design("dataClasses: [{id: a, reads: 1, writes: 10k, slo: {write: 5ms}}]");
     double reached = design.conflicts().getFirst().missed().getFirst().reached();

@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Finding;
 import dev.synod.design.document.Resources;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,7 @@ class RulesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
+  @Large
   void theRulesOfACaseFindSomethingInItsDesign(Case each) throws Exception {
     Requirements requirements = Examples.read(each.file());
     Design design = Examples.decide(requirements);

@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Finding;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class WeakConsistencyTest {
       """;
 
   @Test
+  @Large
   void aSetInOneRowIsUndecidedWhereTheLastWriteWins() throws Exception {
     Design design = Examples.compare(Examples.read(CARTS.formatted("DynamoDB", "key: customer,")));
 
@@ -48,6 +50,7 @@ class WeakConsistencyTest {
   }
 
   @Test
+  @Large
   void aSetWithoutAStatedKeyHasAWarningUnlessTheEngineMerges() throws Exception {
     Design overwritten = Examples.decide(Examples.read(CARTS.formatted("DynamoDB", "")));
     Design merged = Examples.decide(Examples.read(CARTS.formatted("Cassandra", "key: customer,")));
@@ -59,6 +62,7 @@ class WeakConsistencyTest {
   }
 
   @Test
+  @Large
   void aLimitThatOnlySessionReadsOnThePrimaryMissIsUndecided() throws Exception {
     Design design = Examples.compare(Examples.read(PROFILES.formatted("500ms")));
 
@@ -72,11 +76,13 @@ class WeakConsistencyTest {
   }
 
   @Test
+  @Large
   void aLimitThatStaleReadsWouldMissTooRemainsAConflict() throws Exception {
     assertThat(Examples.decide(Examples.read(PROFILES.formatted("30ms"))).conflicts()).isNotEmpty();
   }
 
   @Test
+  @Large
   void staleReadsThatGainNothingAreNotSuggested() throws Exception {
     String file =
         """

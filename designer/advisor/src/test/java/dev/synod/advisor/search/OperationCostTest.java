@@ -13,7 +13,7 @@ import dev.synod.design.architecture.Connections;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Predicted.Latency;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** Sizing, latency and limits follow from what each operation costs. */
@@ -78,7 +78,7 @@ class OperationCostTest {
     assertThat(utilization(other)).isBetween(0.382, 0.4);
   }
 
-  @Integration
+  @Large
   @Test
   void anExpensiveReadMissesABoundThatIsShorterThanItsExecution() throws Exception {
     Design design =
@@ -95,7 +95,7 @@ class OperationCostTest {
     assertThat(latency(design, Access.READ).p50Ms()).isGreaterThan(90);
   }
 
-  @Integration
+  @Large
   @Test
   void largeValuesTakeTimeToReadAndToSend() throws Exception {
     Design design =
@@ -107,7 +107,7 @@ class OperationCostTest {
     assertThat(latency(design, Access.READ).p50Ms()).isBetween(32.0, 150.0);
   }
 
-  @Integration
+  @Large
   @Test
   void aBoundThatNoLoadMeetsIsNamedEvenIfTheLoadIsTooHigh() throws Exception {
     Design design =
@@ -165,6 +165,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void aLatencyBoundThatOnlyTheQueueBreaksGetsALargerInstance() throws Exception {
     String report = "{id: report, kind: read, rate: 10, durationMs: 90%s}";
     Design free = design(MANAGED, items(report.formatted(""), PUT));
@@ -176,6 +177,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void aFastReadWaitsBehindTheSlowOnesOfAnotherClassOnItsNode() throws Exception {
     String fast = items("{id: get, kind: read, rate: 100}", PUT);
     String slow = "{id: sales, ops: [{id: report, kind: read, rate: 9, durationMs: 90}]}";

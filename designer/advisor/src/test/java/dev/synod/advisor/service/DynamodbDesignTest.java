@@ -6,13 +6,14 @@ import dev.synod.advisor.Advisor;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.requirements.RequirementsReader;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The topology and the bill for a team that runs DynamoDB. */
+@Large
 class DynamodbDesignTest {
 
   private static final String TWO_REGIONS = "us-east-1, us-west-2";
@@ -20,7 +21,6 @@ class DynamodbDesignTest {
   private static final String EVENTUAL =
       "reads: 100, writes: 10, consistency: eventual, conflict: {semantics: lww}";
 
-  @Integration
   @ParameterizedTest
   @CsvSource({"1min, 5min", "4h, 8h"})
   void clientsInOneRegionGetAPassiveReplicaForARegionalRpo(String rpo, String rto)

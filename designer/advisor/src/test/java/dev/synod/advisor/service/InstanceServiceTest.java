@@ -7,6 +7,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Charge;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ class InstanceServiceTest {
 
   /** The failover to a single standby takes up to two minutes. */
   @Test
+  @Large
   void rdsBecomesAClusterWhereAMinuteIsTheMost() throws Exception {
     String slow = "durability: {rpoSeconds: {zone: 0}, rtoSeconds: {zone: 300}}";
 
@@ -67,6 +69,7 @@ class InstanceServiceTest {
 
   @ParameterizedTest
   @CsvSource({"us-east-1, elasticache", "us-central1, memorystore", "westeurope, managed-redis"})
+  @Large
   void eachCloudHasACacheForDataThatMayBeLost(String region, String id) throws Exception {
     String sessions =
         """
@@ -123,6 +126,7 @@ class InstanceServiceTest {
     "us-central1, cloud-sql-postgresql, db-custom-2-8192",
     "westeurope, azure-postgresql, Standard_D2ds_v5"
   })
+  @Large
   void eachCloudHasPostgresql(String region, String id, String type) throws Exception {
     Deployment deployment =
         Examples.decide(

@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Deployment.Charge;
 import dev.synod.design.architecture.Deployment.Throughput;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** Designs on services that a provider runs: what can be bought, and what it costs. */
@@ -53,6 +54,7 @@ class ManagedServiceTest {
   }
 
   @Test
+  @Large
   void dynamodbIsStronglyConsistentWithinOneSetOfRegions() throws Exception {
     assertRefused(
         surviving("Amazon DynamoDB", "us-east-1, eu-west-1, ap-northeast-1"),
@@ -65,6 +67,7 @@ class ManagedServiceTest {
   }
 
   @Test
+  @Large
   void spannerHasTheRegionsThatGoogleOffersTogether() throws Exception {
     assertRefused(
         surviving("Google Spanner", "us-central1, europe-west1, asia-northeast1"),
@@ -147,6 +150,7 @@ class ManagedServiceTest {
   }
 
   @Test
+  @Large
   void aWriteThatCanBeRepeatedHasNoRecordUnlessItIsInATransaction() throws Exception {
     String alone =
         """

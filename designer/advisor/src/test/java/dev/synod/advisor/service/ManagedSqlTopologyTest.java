@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Deployment.StorageTier;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Recovery;
 import dev.synod.design.architecture.Totals;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class ManagedSqlTopologyTest {
     "westeurope, northeurope, PostgreSQL, azure-postgresql",
     "westeurope, northeurope, MySQL, azure-mysql"
   })
+  @Large
   void anRpoOfMinutesGetsAStandbyAndAReplicaInTheOtherRegion(
       String home, String other, String have, String id) throws Exception {
     Deployment deployment = deployment(home + ", " + other, have, regional("5min", "1h"));
@@ -108,6 +110,7 @@ class ManagedSqlTopologyTest {
     "europe-west3, europe-west4, Cloud SQL, 24h, PROVIDER_BACKUP",
     "europe-west3, europe-west4, Cloud SQL, 12h, REPLICA"
   })
+  @Large
   void backupsAreChosenWhereTheyMeetTheRpo(
       String home, String other, String have, String rpo, Recovery.Method method) throws Exception {
     Recovery recovery = deployment(home + ", " + other, have, regional(rpo, "8h")).recovery();
@@ -137,6 +140,7 @@ class ManagedSqlTopologyTest {
   }
 
   @Test
+  @Large
   void auroraGetsMoreReadersAndIoOptimizedStorageUnderHeavyReads() throws Exception {
     String keys = "storageGb: 8000, readCache: false, staleness: {maxMs: 1s}, reads: ";
     Design heavy = design("us-east-1", "Aurora MySQL", keys + "160k");
@@ -170,6 +174,7 @@ class ManagedSqlTopologyTest {
           rds-postgresql         | storageGb: 10
           rds-postgresql-cluster | durability: {rpoSeconds: {zone: 0}, rtoSeconds: {zone: 45s}}
           """)
+  @Large
   void theStandbysFollowFromTheObjectivesOfAZone(String id, String keys) throws Exception {
     assertThat(deployment("us-east-1", "PostgreSQL", keys).id()).isEqualTo(id);
   }

@@ -15,6 +15,7 @@ import dev.synod.design.clouds.CloudRegion;
 import dev.synod.design.clouds.Clouds;
 import dev.synod.design.document.TsvTable;
 import dev.synod.engines.service.InstanceClass;
+import dev.synod.testing.Large;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,7 @@ class OfferingsTest {
           sa-east-1 | RDS | reads: 400, writes: 20, never: [lost, down] | db.m5d.
           japaneast | PostgreSQL | reads: 400, writes: 20 | ds_v4
           """)
+  @Large
   void anOlderFamilyIsUsedOnlyWhereTheNewestIsNotOffered(
       String region, String engine, String keys, String family) throws Exception {
     assertThat(machines(design(region, "managed", engine, keys)))
@@ -78,6 +80,7 @@ class OfferingsTest {
     "eu-central-1, eu-south-1, 1min, 1h, 2, 1, db.m6g.large",
     "eu-west-1, eu-west-3, 2d, 1d, 1, 1000, db.r6g.large"
   })
+  @Large
   void theRegionOfAReplicaOrOfARestoreOffersTheClassToo(
       String home, String away, String rpo, String rto, int regions, int gigabytes, String type)
       throws Exception {
@@ -169,6 +172,7 @@ class OfferingsTest {
           {id: us-gov-west-1, zones: [a, b]} | managed | RDS | offerings | in us-gov-west-1
           us-east-1 | managed | Aurora | io-limits | Amazon Aurora PostgreSQL
           """)
+  @Large
   void whatTheCatalogLacksIsStated(
       String region, String platform, String engine, String id, String words) throws Exception {
     assertThat(statements(design(region, platform, engine, LIGHT), Assumption.PROVIDER + id))

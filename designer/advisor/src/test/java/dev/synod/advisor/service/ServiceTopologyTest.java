@@ -19,7 +19,7 @@ import dev.synod.engines.catalog.EngineConfiguration;
 import dev.synod.engines.catalog.EngineConfiguration.Promotion;
 import dev.synod.engines.service.ManagedService;
 import dev.synod.engines.service.ManagedServices;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,7 @@ class ServiceTopologyTest {
     assertThat(users.partitions()).allMatch(each -> each.writes().available().isEmpty());
   }
 
-  @Integration
+  @Large
   @Test
   void aStrongWriteDoesNotMeetABoundOfLessThanTwoRoundTrips() throws Exception {
     Design design = acrossTheAtlantic("never: [lost, stale], slo: {write: {p99Ms: 150}}");

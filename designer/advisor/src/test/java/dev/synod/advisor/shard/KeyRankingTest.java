@@ -7,6 +7,7 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Sharding;
 import dev.synod.design.document.Resources;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -141,6 +142,7 @@ class KeyRankingTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("published")
+  @Large
   void theBestKeyIsThePublishedOne(String document) throws Exception {
     String expected = document.lines().toList().get(1).substring("# expects: ".length());
 

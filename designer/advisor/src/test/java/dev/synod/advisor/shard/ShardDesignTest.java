@@ -12,6 +12,7 @@ import dev.synod.design.architecture.Sharding;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void lookupsThatAskAllShardsNeedMoreOfThem() throws Exception {
     String orders =
         """
@@ -108,6 +110,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void dataThatOutgrowsPostgresqlGetsACountAndOneKeyWithThePartnerOfItsTransaction()
       throws Exception {
     String blocks =
@@ -150,6 +153,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void dataThatIsShardedTodayGetsShardsByTheBestKey() throws Exception {
     Design design =
         design(
@@ -215,6 +219,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void aTeamKeepsAnEngineWhoseIndexItHasToAddButNotOneThatHasNone() throws Exception {
     String sessions =
         """

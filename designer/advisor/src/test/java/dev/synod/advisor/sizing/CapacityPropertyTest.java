@@ -10,7 +10,7 @@ import dev.synod.design.clouds.Clouds;
 import dev.synod.design.clouds.MachineType;
 import dev.synod.engines.service.InstanceClass;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Random;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** On one engine, more load or more data never gets less capacity. */
 @Scaled
-@Integration
+@Large
 class CapacityPropertyTest {
 
   private static final int STEPS = 3;

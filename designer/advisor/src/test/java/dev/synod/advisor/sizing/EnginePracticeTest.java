@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.clouds.Clouds;
 import dev.synod.design.clouds.MachineType;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class EnginePracticeTest {
 
   @ParameterizedTest
   @CsvSource({"us-central1", "us-east-1", "eastus"})
+  @Large
   void tenGigabytesOfRedisAreOnePrimaryWithReplicas(String region) throws Exception {
     Nodes nodes =
         Nodes.of(region, "Redis", "reads: 12k, writes: 2000, storageGb: 10, expiresAfter: 8h");
@@ -82,6 +84,7 @@ class EnginePracticeTest {
     "us-central1, Google Memorystore",
     "eastus, Azure Managed Redis"
   })
+  @Large
   void managedRedisHasFewLargeShards(String region, String engine) throws Exception {
     Nodes nodes =
         Nodes.of(region, engine, "reads: 12k, writes: 2000, storageGb: 10, expiresAfter: 8h");
@@ -92,6 +95,7 @@ class EnginePracticeTest {
 
   @ParameterizedTest
   @CsvSource({"us-east-1, DISK", "eastus, DISK", "us-central1, GENERAL"})
+  @Large
   void twentyTerabytesOfCassandraTakeDozensOfNodes(String region, MachineType.Kind kind)
       throws Exception {
     Nodes nodes =
@@ -104,6 +108,7 @@ class EnginePracticeTest {
 
   @ParameterizedTest
   @CsvSource({"CockroachDB", "YugabyteDB"})
+  @Large
   void distributedSqlScalesOutOnNetworkVolumes(String engine) throws Exception {
     Nodes busy = Nodes.of("us-east-1", engine, "reads: 60k, writes: 20k, storageGb: 100");
     Nodes large = Nodes.of("us-east-1", engine, "reads: 10, writes: 10, storageGb: 30TB");
@@ -121,6 +126,7 @@ class EnginePracticeTest {
     "MongoDB, 600, false",
     "etcd, 50, false"
   })
+  @Large
   void burstableInstancesAreForLightLoadOnly(String engine, int reads, boolean burstable)
       throws Exception {
     Nodes nodes = Nodes.of("us-central1", engine, "writes: 10, reads: " + reads);
@@ -130,6 +136,7 @@ class EnginePracticeTest {
 
   @ParameterizedTest
   @CsvSource({"PostgreSQL, 20", "MySQL, 20", "MongoDB, 44"})
+  @Large
   void memoryGrowsWithIdleData(String engine, double leastGb) throws Exception {
     Nodes nodes = Nodes.of("us-east-1", engine, "reads: 5, writes: 5, storageGb: 2TB");
 
@@ -156,6 +163,7 @@ class EnginePracticeTest {
     "us-east-1, 140, Amazon Aurora PostgreSQL, false",
     "eastus, 30, Azure Database for PostgreSQL, false"
   })
+  @Large
   void theStorageLimitOfAServiceIsEnforced(
       String region, int terabytes, String engine, boolean fits) throws Exception {
     String keys = "reads: 10, writes: 10, storageGb: %dTB".formatted(terabytes);

@@ -10,6 +10,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Recovery;
+import dev.synod.testing.Large;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class FailureLoadsTest {
   }
 
   @Test
+  @Large
   void aShortRtoPaysForReplicasInTheRecoveryRegionAndALongOneCreatesThemLater() throws Exception {
     Deployment ready = design(AWS, RDS, reads("us-east-1", "50k", "1min", "15min"));
     Deployment lean = design(AWS, RDS, reads("us-east-1", "50k", "1min", "8h"));
@@ -109,6 +111,7 @@ class FailureLoadsTest {
   }
 
   @Test
+  @Large
   void aRecoveryThatCannotCarryTheLoadInTimeNeedsShardsOrConflictsWithTheRto() throws Exception {
     String text =
         """
@@ -159,6 +162,7 @@ class FailureLoadsTest {
 
   @ParameterizedTest
   @CsvSource({"MongoDB", "Cassandra", "CockroachDB"})
+  @Large
   void shardedEnginesCarryTheLoadOfBothRegionsInOne(String engine) throws Exception {
     Deployment sharded =
         design(
@@ -176,6 +180,7 @@ class FailureLoadsTest {
   }
 
   @Test
+  @Large
   void anAvailabilityTargetThatCountsOnAnotherRegionPaysForItsCapacity() throws Exception {
     Deployment own =
         design(

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Provisioned;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class LoadAndStorageTest {
           key: id                             | 8366 | grows by 6.3 TB a month
           storageGb: 750                     | 26097 | (750 GB) and for growth to 19.6 TB, which lasts 3 months
           """)
+  @Large
   void storageFollowsFromRateSizeAndRetention(String keys, int volumeGb, String notice)
       throws Exception {
     Design design = onRds(INSERTS + ", " + keys);
@@ -69,6 +71,7 @@ class LoadAndStorageTest {
   }
 
   @Test
+  @Large
   void growthFromInsertsThatAShorthandImpliesSaysSo() throws Exception {
     Design implied = onRds("writes: 100, storageGb: 400, never: [duplicated]");
     Design stated = onRds(INSERTS + ", storageGb: 400, never: [duplicated]");
@@ -123,6 +126,7 @@ class LoadAndStorageTest {
   }
 
   @Test
+  @Large
   void nodesAreSizedForThePeakAndTrafficForTheMean() throws Exception {
     Design mean = design("PostgreSQL", "reads: 1000, writes: 500", "");
     Design peaked = design("PostgreSQL", "reads: 1000, writes: 500", "peakFactor: 4");

@@ -7,11 +7,13 @@ import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Design;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Read replicas on self-managed nodes and behind the reader endpoint of a service. */
+@Large
 class ReadScalingTest {
 
   private static Deployment deployment(String engine, String keys) throws Exception {

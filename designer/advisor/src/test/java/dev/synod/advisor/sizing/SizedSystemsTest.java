@@ -6,7 +6,7 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Totals;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The cost of machines, beside that of a planner which sizes real systems. */
-@Integration
+@Large
 class SizedSystemsTest {
 
   private static final double MONTHS = 12;

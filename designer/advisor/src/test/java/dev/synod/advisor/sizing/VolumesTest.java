@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Totals;
 import dev.synod.design.architecture.Volume;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +139,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void aSmallLogIsNamedIfItFillsTheDiskOrAloneSizesTheVolume() throws Exception {
     String rack = "nodes: {types: [{name: rack, processors: 8, memoryGb: 32, diskGb: 100}]}";
     String load = "engine: PostgreSQL, reads: 100, writes: 400";
@@ -158,6 +160,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void dataInMemoryAndBatchesNeedLittleIo() throws Exception {
     String reads = "ops: [{id: get, kind: read, rate: 1000}], storageGb: ";
     String batches = "ops: [{id: add, kind: write, rate: 800, sizeBytes: 80, batchSize: 100}]";
@@ -200,6 +203,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void uniformReadsMissTheMemoryThatSkewedReadsHit() throws Exception {
     String keys =
         "storageGb: 2TB, readCache: false, ops: [{id: put, kind: write, rate: 1}, {id: get,"
@@ -213,6 +217,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void aVolumeHoldsRowOverheadIndexesAndTheArchivedWal() throws Exception {
     Design derived = design("us-east-1", "platform: machines", "engine: PostgreSQL, " + READINGS);
     Design given =
@@ -268,6 +273,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void aSmallBusyDataClassStaysInMemoryBesideALargeOne() throws Exception {
     Design design =
         Examples.decide(

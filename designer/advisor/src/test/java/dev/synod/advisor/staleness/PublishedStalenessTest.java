@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.advisor.PublishedTable;
 import dev.synod.advisor.staleness.PublishedDelays.Group;
+import dev.synod.testing.Large;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,7 @@ class PublishedStalenessTest {
 
   @ParameterizedTest
   @MethodSource("latencies")
+  @Large
   void latency(PublishedTable.Row row) {
     Group group = group(row);
     double read = group.readLatency().quantile(0.999) / 1e6;
@@ -48,6 +50,7 @@ class PublishedStalenessTest {
 
   @ParameterizedTest
   @MethodSource("latencies")
+  @Large
   void timeUntilVisible(PublishedTable.Row row) {
     Visibility visibility = visibility(row);
     double nanos = visibility.timeFor(0.999);
@@ -74,6 +77,7 @@ class PublishedStalenessTest {
 
   @ParameterizedTest
   @MethodSource("visibilities")
+  @Large
   void visibleAt(PublishedTable.Row row) {
     double consistent = visibility(row).probabilityAt(row.number("t_ms") * 1e6);
     assertThat(consistent).isCloseTo(row.number("pub_p_consistent"), within(row.number("tol_abs")));

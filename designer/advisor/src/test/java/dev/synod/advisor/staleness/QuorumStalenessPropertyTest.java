@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.advisor.staleness.PublishedDelays.Group;
 import dev.synod.core.topology.Delay;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The closed form against enumeration and against chance, on random small groups. */
+@Large
 class QuorumStalenessPropertyTest {
 
   private static final int TRIALS = 50_000;

@@ -13,6 +13,7 @@ import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.Environment;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -117,6 +118,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void whatNoOtherPlaceHasIsLostWithThePrimary() {
     loses(
         primary(1, PLACES),
@@ -128,6 +130,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void clientsElsewhereLoseWhatTheyHearOfBeforeTheStandbyHasIt() {
     List<Place> farApart = List.of(PLACES.get(0), PLACES.get(2));
     loses(
@@ -140,6 +143,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void aStandbyThatIsLostTooProtectsOnlyWhileItsAnswerIsOnTheWay() {
     loses(
         primary(2, PLACES),
@@ -185,6 +189,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void readsOfFollowersWaitForTheEntryAndForTheNewsOfItsCommit() {
     for (int quorum = 1; quorum <= 3; quorum++) {
       int writeQuorum = quorum;
@@ -220,6 +225,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void leaderlessQuorumsHaveTheDelaysOfTheirCoordinators() {
     int[][] quorums = {{1, 1}, {1, 2}, {2, 1}};
     for (int[] quorum : quorums) {
@@ -261,6 +267,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void multiLeaderSendsToOtherRegionsAfterTheAcknowledgement() {
     List<Place> replicas =
         List.of(new Place("a", "1"), new Place("a", "1"), new Place("b", "1"), new Place("b", "2"));
@@ -329,6 +336,7 @@ class SchemeStalenessTest {
   }
 
   @Test
+  @Large
   void theShareOfStaleReadsAgreesWithTheCurve() {
     List<Scheme> schemes =
         List.of(

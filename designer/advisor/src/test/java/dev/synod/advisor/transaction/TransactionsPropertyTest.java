@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.advisor.transaction.Decision.Decided;
 import dev.synod.core.guarantee.Isolation;
 import dev.synod.engines.catalog.TransactionSupport;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Large
 class TransactionsPropertyTest {
 
   private static final List<String> STEPS =

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.LimitMargin;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,7 @@ class SpellingsPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Large
   void aHottestValueIsAKeySkew(int seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
     long keys = 100L << random.nextInt(10);
@@ -79,6 +81,7 @@ class SpellingsPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Large
   void theLimitOfADataClassIsThatOfItsOperations(int seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
     int limitMs = 3 << (seed % 4);
@@ -93,6 +96,7 @@ class SpellingsPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Large
   void theApplicationIsItsOnlyService(int seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
     String settings =
@@ -109,6 +113,7 @@ class SpellingsPropertyTest {
   }
 
   @Test
+  @Large
   void aHottestValueHoldsForEveryDataClassWithItsColumn() throws Exception {
     String column = "columns: [{name: product, values: 10k, hottest: 60%}],";
     String shop =

@@ -6,10 +6,12 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.Design.Status;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
+@Large
 class DesignWriterTest {
 
   @Test

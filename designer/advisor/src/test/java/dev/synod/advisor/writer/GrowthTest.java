@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Totals.Growth;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,7 @@ class GrowthTest {
   }
 
   @Test
+  @Large
   void theEndOfThePresentShardsIsNamed() throws Exception {
     List<Growth> steps = design("40k", "20k", "3x a year").totals().growth();
 
@@ -46,6 +48,7 @@ class GrowthTest {
   }
 
   @Test
+  @Large
   void aLoadOnADateIsTheSameAsItsFactorForAYear() throws Exception {
     List<Growth> yearly = design("2k", "400", "4x a year").totals().growth();
     String dated = "{times: 4, from: 2027-01-01, until: 2028-01-01}";
@@ -104,6 +107,7 @@ class GrowthTest {
   }
 
   @Test
+  @Large
   void insertsOfAnAssumedSizeCountOnlyForDataThatNeedsShardsAnyway() throws Exception {
     String mail =
         """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.GeneratedJava;
 import dev.synod.deployment.Sample;
 import dev.synod.deployment.template.BuildFile;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The policies of a design compile against the library; names are in RequestsCodeTest. */
+@Large
 class CallPolicyCodeTest {
 
   @TempDir private Path folder;

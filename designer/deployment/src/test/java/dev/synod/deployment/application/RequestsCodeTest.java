@@ -14,6 +14,7 @@ import dev.synod.design.requirements.DataClass.Invariant;
 import dev.synod.design.requirements.DataClass.InvariantType;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,7 @@ class RequestsCodeTest {
   }
 
   @Test
+  @Large
   void theClassesOfAShopCompile() throws IOException {
     List<BuildFile> files = sample("postgresql").files().all();
 
@@ -56,6 +58,7 @@ class RequestsCodeTest {
   }
 
   @Test
+  @Large
   void namesThatJavaDoesNotAllowCompileToo() throws IOException {
     List<DataClass> data =
         Stream.of("class", "1", "a*/ \\u002a/ @x <b>", "straße", "a-b", "a_b", "aB")

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.TransactionDesign;
 import dev.synod.design.architecture.TransactionDesign.Pattern;
 import dev.synod.design.architecture.TransactionDesign.Role;
 import dev.synod.design.architecture.TransactionDesign.Step;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The class of a saga compiles against the library, whatever names the user chose. */
+@Large
 class SagaCodeTest {
 
   @TempDir private Path folder;

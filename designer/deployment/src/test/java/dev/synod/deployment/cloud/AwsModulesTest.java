@@ -13,6 +13,7 @@ import dev.synod.design.architecture.Volume;
 import dev.synod.design.document.Resources;
 import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -198,6 +199,7 @@ class AwsModulesTest {
   }
 
   @Test
+  @Essential
   void everyTopologyIsPlannedAndOnlyBrokenGuaranteesAreRejected() {
     ManagedSample aurora = ManagedSample.of("aurora-postgresql", "17", "db.r7g.large", HOME);
     ManagedSample cache = ManagedSample.of("elasticache", "8.0", "cache.r7g.large", HOME);

@@ -11,6 +11,7 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Deployment.Throughput;
 import dev.synod.design.architecture.Design.Subject;
 import dev.synod.design.architecture.Implementation.By;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,7 @@ class ManagedFilesTest {
 
   @ParameterizedTest
   @CsvSource({"shop, shop", "one-region, one_region", "24h, db_24h", "postgres, db_postgres"})
+  @Large
   void databasesHaveNamesThatProvidersAccept(String system, String database) {
     assertThat(RDS.system(system).text("main.tf")).contains("= \"" + database + "\"\n");
   }
@@ -91,6 +93,7 @@ class ManagedFilesTest {
     "cloud-sql-postgresql, db-custom-2-8192, europe-west1, europe-west4",
     "azure-postgresql, Standard_D2ds_v5, westeurope, northeurope"
   })
+  @Large
   void eachPartOfATopologyIsCitedOnlyIfTheModuleHasIt(
       String id, String type, String home, String away) {
     ManagedSample sample = ManagedSample.of(id, "17", type, home);
@@ -124,6 +127,7 @@ class ManagedFilesTest {
   }
 
   @Test
+  @Large
   void aDynamodbTableGetsTheCapacityThatTheDesignPaysFor() {
     ManagedSample onDemand = ManagedSample.of("dynamodb", "2026", "none", "eu-west-1");
     String id = onDemand.deployment().classes().getFirst();
@@ -243,6 +247,7 @@ class ManagedFilesTest {
   }
 
   @Test
+  @Large
   void aGlobalDatastoreIsPromotedByItsScriptAndKeepsItsLocalReplicas() {
     ManagedSample local = ManagedSample.of("elasticache", "8.0", "cache.r7g.large", "eu-west-1");
     ManagedSample global = local.promotedIn("us-east-1");

@@ -6,6 +6,7 @@ import dev.synod.design.architecture.Connections.Kind;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Volume;
 import dev.synod.design.document.Resources;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and mock providers plan them with the values of {@code example.tfvars}.
  */
 @RequiresTool("tofu")
+@Essential
 class MockedModulesTest {
 
   @TempDir private Path directory;

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An invariant counts as enforced only if the generated files cover what it is about. */
+@Large
 class EnforcementTest {
 
   private static final String REQUIREMENTS =

@@ -15,6 +15,7 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,6 +123,7 @@ class MigrationTest {
           '15.4', standbys: 0                         | yugabytedb             | Migrate            | procedure is untested
           '15.4', standbys: 0                         | cassandra              | No plan            | outbox
           """)
+  @Large
   void postgresqlMovesOnlyIfItLacksSomething(String facts, String id, String title, String says)
       throws DocumentException {
     Migration plan = plan(POSTGRESQL + ", version: " + facts, id);
@@ -145,6 +147,7 @@ class MigrationTest {
           7.0.15, standbys: 0                      | redis-cluster  | Migrate            | All writes that the cluster
           7.0.15, standbys: 0                      | postgresql     | No plan            | Sentinel or Cluster
           """)
+  @Large
   void redisMovesToSentinelOrCluster(String facts, String id, String title, String says)
       throws DocumentException {
     Migration plan = plan(REDIS + ", version: " + facts, id);
@@ -154,6 +157,7 @@ class MigrationTest {
   }
 
   @Test
+  @Large
   void tenantsMoveFirstAndTablesArePartitionedLastOnTheNewServers() throws DocumentException {
     String large =
         ", largeTables: [{name: events, gigabytes: 300, generatedKey: id},"
@@ -191,6 +195,7 @@ class MigrationTest {
   }
 
   @Test
+  @Large
   void eachClassAndEachClusterIsAccountedFor() throws DocumentException {
     String old = POSTGRESQL + ", version: '15.4', tenantColumn: tenant";
 
@@ -208,6 +213,7 @@ class MigrationTest {
   }
 
   @Test
+  @Large
   void aSecondDatabaseNeitherReplacesNorRestartsTheServersOfTheFirst() throws DocumentException {
     String one = POSTGRESQL + ", version: '17.2', classes: [orders]";
 
@@ -233,6 +239,7 @@ class MigrationTest {
           redis://db                        | Set its `address`
           jdbc:postgresql://a:5433,b/shop   | jdbc:postgresql://a:5433,b:5432,patroni-1:5432
           """)
+  @Large
   void onlyAddressesThatMachinesCanUseGetIntoCommands(String address, String says)
       throws DocumentException {
     String database = "address: '%s', engine: PostgreSQL, version: '15.4'".formatted(address);
@@ -321,6 +328,7 @@ class MigrationTest {
   }
 
   @Test
+  @Large
   void thePlanReplacesNoFileOfTheDesign() throws DocumentException {
     List<String> paths =
         BuildFiles.of(design("patroni", data().getFirst()), Sample.requirements(data())).stream()
@@ -385,6 +393,7 @@ class MigrationTest {
   }
 
   @Test
+  @Large
   void keysThatWereNotInspectedAreNotLeftBlank() throws DocumentException {
     String database = POSTGRESQL + ", version: '15.4'";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.migration.MoveServer.Output;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ class RepairTest {
     "standbys: 0, durability: {rpoSeconds: {zone: 60}}, Add 1 standby, 2, only if",
     "managed: true, never: [lost], Run synod review, 0, cannot meet"
   })
+  @Large
   void theRepairAddsOnlyWhatIsMissingAndKeepsTheVersion(
       String facts, String needs, String title, int steps, String remaining)
       throws DocumentException {

@@ -9,6 +9,7 @@ import dev.synod.deployment.template.BuildFile;
 import dev.synod.deployment.topology.Cluster;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups on the reader's computer, with a script in place of ssh that answers as machines do. */
 @RequiresTool("bash")
+@Essential
 class BackupsTest {
 
   /**

@@ -8,6 +8,7 @@ import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runbook mounts local disks and data volumes. The script runs on files, with mock tools. */
+@Large
 class DataDisksTest {
 
   private static final Machines NODE = Sample.machine("a", Role.VOTER);

@@ -14,6 +14,7 @@ import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.design.architecture.Recovery.Method;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,6 +128,7 @@ class DisasterRecoveryTest {
     "postgresql-synchronous, LOG_ARCHIVE, 0 3 * * *, full",
     "etcd, SNAPSHOTS, 0 */12 * * *, full"
   })
+  @Large
   void theScheduleHasTheIntervalOfTheDesign(String id, Method method, String when, String mode) {
     Sample.Files files = Recovering.files(sample(id), method);
 
@@ -144,6 +146,7 @@ class DisasterRecoveryTest {
 
   @ParameterizedTest
   @CsvSource({"elasticache, PROVIDER_BACKUP", "cockroachdb, SNAPSHOTS"})
+  @Large
   void aPlanThatNoFileImplementsIsRejected(String id, Method method) {
     assertThatThrownBy(() -> Recovering.files(sample(id), method))
         .isInstanceOf(IllegalArgumentException.class)

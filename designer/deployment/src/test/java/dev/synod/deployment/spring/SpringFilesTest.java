@@ -24,6 +24,7 @@ import dev.synod.design.architecture.Topic;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -178,6 +179,7 @@ class SpringFilesTest {
   }
 
   @Test
+  @Large
   void springBootKnowsEveryPropertyInEveryProfile() throws Exception {
     String yaml = everything().text("application.yaml");
 
@@ -197,6 +199,7 @@ class SpringFilesTest {
   }
 
   @Test
+  @Large
   void hikariAndTheDriversAcceptEveryPool() throws Exception {
     BootConfiguration boot = boot(everything().text("application.yaml"));
     List<String> urls = boot.names().stream().filter(name -> name.endsWith(".url")).toList();
@@ -223,6 +226,7 @@ class SpringFilesTest {
   }
 
   @Test
+  @Large
   void theRunbookShowsTheUrlsOfTheApplication() {
     Sample.Files files = everything();
     String yaml = files.text("application.yaml");
@@ -236,6 +240,7 @@ class SpringFilesTest {
   }
 
   @Test
+  @Large
   void clientsBalanceOverTheirRegionOrTryItFirst() {
     String yaml = files(design("cockroachdb")).text("application.yaml");
 

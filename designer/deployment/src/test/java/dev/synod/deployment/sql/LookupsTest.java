@@ -6,6 +6,7 @@ import dev.synod.deployment.GeneratedJava;
 import dev.synod.deployment.Sample;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Large;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -113,6 +114,7 @@ class LookupsTest {
   }
 
   @Test
+  @Large
   void theGeneratedJavaBindsTheValuesAndTheRange(@TempDir Path folder) throws Exception {
     assertThat(GeneratedJava.complaints(folder, FILES.all())).isEmpty();
     try (URLClassLoader loader =
@@ -133,6 +135,7 @@ class LookupsTest {
 
   @ParameterizedTest
   @CsvSource({"redis, Redis", "etcd, etcd", "cassandra, Cassandra", "dynamodb, DynamoDB"})
+  @Large
   void anEngineWithoutTheIndexSaysSo(String id, String engine) {
     Sample.Files files =
         Sample.oneServer(id, engine, "7").files(DATA.replaceAll(".*kind: top.*\n", ""));

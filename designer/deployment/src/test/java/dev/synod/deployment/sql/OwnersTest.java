@@ -11,6 +11,7 @@ import dev.synod.deployment.topology.Cluster;
 import dev.synod.design.architecture.Design;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ class OwnersTest {
   }
 
   @Test
+  @Large
   void aForeignKeyToTheDataOfAnotherOwnerIsLeftToTheApplication() {
     Design traced =
         Implementations.traced(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.deployment.Sample;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The generated schema and statements keep their promises on PostgreSQL, through its driver. */
+@Large
 class SqlGuaranteesTest {
 
   private static final String REQUIREMENTS =

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.Sample;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Large;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Time series on PostgreSQL, by the schema and the statements of the page. */
+@Large
 class TimePartitionsTest {
 
   private static final Sample.Files FILES =

@@ -12,6 +12,7 @@ import dev.synod.design.architecture.ClassDesign.Sides;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.design.document.YamlReader;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ class DesignDocumentTest {
   }
 
   @Test
+  @Large
   void aDesignIsReadBackAsItWasWrittenAndWrittenTheSameAgain() throws Exception {
     for (int seed = 0; seed < 25; seed++) {
       Design design = Designs.draw(new SplittableRandom(seed));
@@ -45,6 +47,7 @@ class DesignDocumentTest {
 
   /** Requirements within their limits can lead to ten times as much. */
   @Test
+  @Large
   void aDesignMayBeLongerThanWhatPeopleWrite() throws Exception {
     Design design = Designs.draw(new SplittableRandom(1));
     String text = DesignDocument.write(design) + "# more\n".repeat(YamlReader.MAXIMUM_BYTES);
@@ -103,6 +106,7 @@ class DesignDocumentTest {
   }
 
   @Test
+  @Large
   void mutatedDesignsNeverCrashTheReader() {
     String text = DesignDocument.write(Designs.draw(new SplittableRandom(11)));
     int refused = 0;

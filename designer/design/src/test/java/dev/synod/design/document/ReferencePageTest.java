@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ class ReferencePageTest {
       """;
 
   @Test
+  @Large
   void requirementsPageIsMadeOfTheSchema() throws Exception {
     Schema schema = RequirementsReader.schema();
     verify(REFERENCE.resolve("requirements.md"), new Page(schema).text(REQUIREMENTS));

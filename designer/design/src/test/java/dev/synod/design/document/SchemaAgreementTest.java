@@ -12,6 +12,7 @@ import dev.synod.design.clouds.Cloud;
 import dev.synod.design.clouds.Clouds;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.design.requirements.StarterFile;
+import dev.synod.testing.Large;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The reader and a general validator of JSON Schema agree on what a schema allows. */
+@Large
 class SchemaAgreementTest {
 
   private static final Path EXAMPLES = Path.of("../../examples");

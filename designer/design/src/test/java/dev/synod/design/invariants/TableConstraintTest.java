@@ -12,6 +12,7 @@ import dev.synod.design.invariants.TableConstraint.Transition;
 import dev.synod.design.invariants.TableConstraint.Unique;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -95,6 +96,7 @@ class TableConstraintTest {
           new -> in-progress → done, new -> closed | new>in-progress in-progress>done new>closed
           transition orders.status: a->b           | a>b
           """)
+  @Large
   void expressionsBecomeConstraintsHoweverTheyAreSpelled(String expression, String expected)
       throws DocumentException {
     assertThat(constraints(expression))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.synod.design.document.DocumentException;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Whatever the bytes are, reading ends with requirements or with the documented exception. */
+@Large
 class RequirementsFuzzTest {
 
   private static final int INPUTS = 1_500;

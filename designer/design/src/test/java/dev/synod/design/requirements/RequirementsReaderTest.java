@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.synod.core.topology.Delay;
 import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass.OperationKind;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ class RequirementsReaderTest {
 
   @ParameterizedTest
   @MethodSource("broken")
+  @Large
   void aBrokenFileHasOneErrorWithItsPlace(Path file) throws IOException {
     String name = file.getFileName().toString();
     String expected =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.design.document.DocumentException;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class ServicesTest {
   }
 
   @Test
+  @Large
   void aStepThatNothingCallsAndItsCompensationTakeTheirRatesFromAnotherStep() throws Exception {
     Requirements read = withSteps("{to: bank.pay, compensate: bank.refund}, orders.add");
 
@@ -153,6 +155,7 @@ class ServicesTest {
           {id: x, rate: 1, calls: [{times: 2}]}                        | exactly one of to, parallel
           {id: x, rate: 9M, calls: [{to: orders.add, times: 9}]}       | exceed the limit
           """)
+  @Large
   void aMistakeInAnEndpointIsOneError(String endpoints, String message) {
     assertOneError(DATA + "services: [{id: a, endpoints: [%s]}]".formatted(endpoints), message);
   }

@@ -9,6 +9,7 @@ import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.DataClass.PartitionAvailability;
 import dev.synod.design.requirements.DataClass.Semantics;
 import dev.synod.design.requirements.Requirements.BuiltIn;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -228,6 +229,7 @@ class ShortDocumentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE"})
+  @Large
   void theEncodingMakesNoDifference(String charset) throws Exception {
     Requirements plain = read(SHORT);
     byte[] marked = ("\uFEFF" + SHORT).getBytes(Charset.forName(charset));

@@ -3,6 +3,7 @@ package dev.synod.design.requirements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.design.requirements.DataClass.PerDomain;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,7 @@ class SurviveTest {
   }
 
   @Test
+  @Large
   void aDataClassOverridesTheTopLevelKey() throws Exception {
     String top = TWO + "\nsurvive: zone";
 

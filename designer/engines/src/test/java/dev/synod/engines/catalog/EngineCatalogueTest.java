@@ -25,6 +25,7 @@ import dev.synod.engines.catalog.TransactionSupport.Scope;
 import dev.synod.engines.service.InstanceClass;
 import dev.synod.engines.service.ManagedService;
 import dev.synod.engines.service.ManagedServices;
+import dev.synod.testing.Large;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -58,6 +59,7 @@ class EngineCatalogueTest {
   }
 
   @Test
+  @Large
   void theFileKeepsToItsSchema() throws DocumentException {
     for (YamlNode configuration : EngineCatalogue.configurations()) {
       SCHEMA.check(configuration);
@@ -65,6 +67,7 @@ class EngineCatalogueTest {
   }
 
   @Test
+  @Large
   void anEntryMustStateEveryKeyOfASection() {
     // The complete entry lacks the keys that its file states as null.
     Mapping incomplete = (Mapping) EngineCatalogue.configurations().getLast();
@@ -76,6 +79,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void aProxyHasAPriceAndAPoolHasAPoolerToRecommend(EngineConfiguration engine) {
     ManagedService service = ManagedServices.of(engine);
 
@@ -87,12 +91,14 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void aCacheHasAUsualWayToAnotherRegion(EngineConfiguration engine) {
     assertThat(engine.workarounds().otherRegion() != null).isEqualTo(engine.cache());
   }
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void everyEngineHasARowInEachTable(EngineConfiguration engine) {
     assertThat(KeyLimits.of(engine).flushes()).isPositive();
     assertThat(NodePractice.of(engine).fill()).isPositive();
@@ -145,6 +151,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void whatIsSaidHasASourceAndAVersion(EngineConfiguration engine) {
     assertThat(engine.promises())
         .isNotEmpty()
@@ -237,6 +244,7 @@ class EngineCatalogueTest {
   }
 
   @Test
+  @Large
   void aNameBelongsToOneEngineOrToAServiceThatRunsSeveral() {
     Map<String, Integer> services =
         Map.of(
@@ -265,6 +273,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void whoTakesOverFitsTheReplication(EngineConfiguration engine) {
     Promotion promotion = engine.promotion();
     switch (engine.replication()) {
@@ -282,6 +291,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void copiesFitTheReplication(EngineConfiguration engine) {
     Integer most = engine.voters().max();
     assertThat(most == null || most >= engine.voters().min()).isTrue();
@@ -296,6 +306,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void conflictsAriseWhereWritesHaveNoOneOrder(EngineConfiguration engine) {
     boolean ordered =
         switch (engine.replication()) {
@@ -307,6 +318,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void readsOfTheLatestValueArePromisedBySomeDocument(EngineConfiguration engine) {
     for (Reads reads : engine.reads()) {
       Consistency needed =
@@ -322,6 +334,7 @@ class EngineCatalogueTest {
 
   @ParameterizedTest
   @FieldSource("ALL")
+  @Large
   void theIsolationOfTransactionsIsPromisedBySomeDocument(EngineConfiguration engine) {
     var isolation = engine.transactions().isolation();
     assertThat(isolation == null).isEqualTo(engine.transactions().scope() == Scope.ONE_KEY);

@@ -15,6 +15,8 @@ import dev.synod.design.document.RecordCodec;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files for a topic that Synod's relay feeds. KafkaFilesTest runs the classes. */
+@Large
+@Essential
 class EventsCodeTest {
 
   private static final Sample DATABASE = Sample.oneServer("postgresql", "PostgreSQL", "17");

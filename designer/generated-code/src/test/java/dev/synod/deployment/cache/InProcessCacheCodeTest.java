@@ -10,6 +10,8 @@ import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -44,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The generated cache with the real Caffeine, in front of a real PostgreSQL. */
 @Timeout(120)
+@Large
+@Essential
 class InProcessCacheCodeTest {
 
   private static final int CONCURRENCY = 8;

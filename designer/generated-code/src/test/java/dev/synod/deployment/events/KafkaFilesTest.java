@@ -11,6 +11,7 @@ import dev.synod.deployment.text.Escape;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Topic.Source;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.io.File;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The generated topic definitions, script and client properties work on a real broker. */
 @Timeout(300)
 @Integration
+@Essential
 class KafkaFilesTest {
 
   private static final Sample DATABASE = Sample.oneServer("postgresql", "PostgreSQL", "17");

@@ -11,6 +11,7 @@ import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.partitioning.key.HashPartitioner;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.URL;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The generated class {@code Routing}, also on real PostgreSQL databases. */
+@Large
 class RoutingCodeTest {
 
   private static final List<String> TENANTS =

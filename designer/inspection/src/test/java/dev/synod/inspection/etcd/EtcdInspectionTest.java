@@ -18,6 +18,7 @@ import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.timing.DiskTime;
 import dev.synod.inspection.workload.Rates;
+import dev.synod.testing.Essential;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.MissingNode;
 
 @RequiresTool("etcd")
+@Essential
 class EtcdInspectionTest {
 
   @TempDir private Path folder;

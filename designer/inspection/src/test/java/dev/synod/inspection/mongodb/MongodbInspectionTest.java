@@ -23,6 +23,7 @@ import dev.synod.inspection.server.SyncTimer;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.timing.DiskTime;
 import dev.synod.inspection.workload.Rates;
+import dev.synod.testing.Essential;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("rehearsal")
 @RequiresTool("mongod")
+@Essential
 class MongodbInspectionTest {
 
   @TempDir private Path folder;

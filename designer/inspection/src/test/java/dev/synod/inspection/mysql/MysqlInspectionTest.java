@@ -28,6 +28,7 @@ import dev.synod.inspection.timing.DiskTime;
 import dev.synod.inspection.timing.StillClock;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.inspection.workload.Sampled;
+import dev.synod.testing.Essential;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The same on MariaDB and on MySQL, by a role with the rights that the guide gives. */
 @RequiresTool("mariadbd")
+@Essential
 class MysqlInspectionTest {
 
   private static final String GUIDE = "docs/review/running-database.md";

@@ -18,6 +18,7 @@ import dev.synod.inspection.workload.Observation;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.inspection.workload.RequirementsText;
 import dev.synod.inspection.workload.RequirementsText.Promises;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 @RequiresTool("pg_ctlcluster")
+@Essential
 class PostgresInspectionTest {
 
   private static PostgresServer server;

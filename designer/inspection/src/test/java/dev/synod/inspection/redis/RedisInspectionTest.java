@@ -16,6 +16,7 @@ import dev.synod.inspection.server.Urgency;
 import dev.synod.inspection.sql.Check;
 import dev.synod.inspection.workload.Rates;
 import dev.synod.inspection.workload.Sampled;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.net.URI;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @RequiresTool("redis-server")
+@Essential
 class RedisInspectionTest {
 
   private static final long POLL_NANOS = 10_000_000;

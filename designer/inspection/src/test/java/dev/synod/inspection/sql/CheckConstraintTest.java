@@ -3,9 +3,11 @@ package dev.synod.inspection.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.inspection.server.Schema.Bound;
+import dev.synod.testing.Large;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Large
 class CheckConstraintTest {
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.inspection.traces.Recording.Part;
 import dev.synod.inspection.traces.TracedSystem.Endpoint;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ class PathsTest {
     "route,  /patients/%/results/{id},        65, 1,  get-patients-id-results-id",
     "name,   /api/%/results,                  2,  1,  get"
   })
+  @Large
   void valuesAreNotCopiedAndTheOwnerIsNoted(
       String source, String path, int users, int tracesEach, String endpoint) {
     for (int number = 0; number < users * tracesEach; number++) {

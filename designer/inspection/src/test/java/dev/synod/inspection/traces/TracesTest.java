@@ -17,6 +17,7 @@ import dev.synod.inspection.traces.TracedSystem.Service;
 import dev.synod.inspection.traces.Traces.Missing;
 import dev.synod.inspection.workload.YamlText;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -325,6 +326,7 @@ class TracesTest {
     "/bücher,",
     "orders,"
   })
+  @Large
   void routeIsWrittenOnlyIfSpringCanMatchIt(String traced, String route) throws Exception {
     recording.request("shop", traced);
 
@@ -333,6 +335,7 @@ class TracesTest {
   }
 
   @Test
+  @Large
   void systemBeyondTheLimitsIsMergedAndKeepsItsLoad() throws Exception {
     Part request = recording.request("shop", "/buy");
     for (int number = 0; number < 1_100; number++) {
@@ -419,6 +422,7 @@ class TracesTest {
 
   @Test
   @Scaled
+  @Large
   void anyTreeOfSpansGivesValidRequirements() throws Exception {
     List<String> kinds = List.of("SERVER", "CLIENT", "CLIENT", "", "PRODUCER", "CONSUMER");
     for (int seed = 0; seed < Cases.of(40, 5_000); seed++) {

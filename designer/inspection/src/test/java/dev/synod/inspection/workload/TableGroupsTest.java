@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.inspection.server.Schema;
 import dev.synod.inspection.server.Schema.Reference;
 import dev.synod.inspection.server.Schema.Table;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -70,6 +71,7 @@ class TableGroupsTest {
   }
 
   @Test
+  @Large
   void manyTablesAreAFewGroups() {
     List<Table> tables = new ArrayList<>();
     List<Reference> references = new ArrayList<>();

@@ -15,6 +15,7 @@ import dev.synod.design.overload.OverloadResult.Outcome;
 import dev.synod.design.overload.OverloadResult.Scenario;
 import dev.synod.design.requirements.Fault;
 import dev.synod.pages.SampleDesign;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,7 @@ class OverloadSectionTest {
   }
 
   @Test
+  @Large
   void aDesignThatDoesNotRecoverFromAnIncidentIsNotCalledFeasible() {
     Outcome storm =
         new Outcome(Effect.COLLAPSES, 0, null, null, 300, 12_345, Cause.RETRY_STORM, List.of());

@@ -17,6 +17,7 @@ import dev.synod.pages.SampleDesign;
 import dev.synod.pages.design.PriceTable.Line;
 import dev.synod.report.Dom;
 import dev.synod.report.html.HtmlWriter;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,7 @@ class PriceTableTest {
   }
 
   @Test
+  @Large
   void theCaveatsOfThePricesAreUnderCostAndNotInTheHeadline() {
     String caveat = "Prices are list prices of 2024";
     Design.Assumption dated =

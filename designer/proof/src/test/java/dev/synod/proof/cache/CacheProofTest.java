@@ -12,6 +12,7 @@ import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.document.RecordCodec;
 import dev.synod.proof.Designs;
 import dev.synod.proof.cache.SimulatedCache.Fill;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class CacheProofTest {
   }
 
   @Test
+  @Large
   void cachesInTheProcessStayWithinTheBoundAndClaimNoInvalidation() {
     Evidence evidence = inProcess(48_000, 6_000, Fill.LEASE);
 
@@ -71,6 +73,7 @@ class CacheProofTest {
 
   @ParameterizedTest
   @CsvSource({"70000, 0, LEASE", "55000, 20000, LEASE", "48000, 0, SET"})
+  @Large
   void inTheProcessALongTtlOrOneThatStartsAfterTheReadViolatesTheBound(
       long ttlMs, double lagMs, Fill fill) {
     assertThat(inProcess(ttlMs, lagMs, fill).counterexample().witness().guarantee())
@@ -79,6 +82,7 @@ class CacheProofTest {
 
   @ParameterizedTest
   @CsvSource({"60000, 48000, 6000", "60000, 48000, 0", "100, 80, 10"})
+  @Large
   void readsStayWithinTheBoundUnderAllFaults(double boundMs, long ttlMs, double lagMs) {
     Evidence evidence = proof(boundMs, ttlMs, lagMs, Fill.LEASE).evidence(1, 50, () -> false);
 
@@ -98,6 +102,7 @@ class CacheProofTest {
 
   @ParameterizedTest
   @CsvSource({"70000, 0", "55000, 20000"})
+  @Large
   void aTtlAndLagBeyondTheBoundViolateIt(long ttlMs, double lagMs) {
     Evidence evidence =
         proof(60_000, ttlMs, lagMs, Fill.LEASE).evidence(1, DEFAULT_SEEDS, () -> false);
@@ -111,6 +116,7 @@ class CacheProofTest {
   }
 
   @Test
+  @Large
   void theDefaultSeedsFindATtlThatIsThreePercentTooLong() {
     for (long first = 0; first < 10 * DEFAULT_SEEDS; first += DEFAULT_SEEDS) {
       CacheProof proof = proof(60_000, 62_000, 0, Fill.LEASE);

@@ -10,7 +10,7 @@ import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Topology;
 import dev.synod.proof.Latencies;
 import dev.synod.prover.scenario.Families;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +59,7 @@ class ProtocolComparisonTest {
   }
 
   @Test
+  @Large
   void aWriteTakesTheWayToTheLeaderAndTheRoundTripOfItsQuorum() {
     ComparedProtocol raft = compared(new Testbed(REGIONS, 5), "raft");
     Latencies latencies = new Latencies();
@@ -77,6 +78,7 @@ class ProtocolComparisonTest {
   }
 
   @Test
+  @Large
   void afterACrashOfTheLeaderNobodyWritesForAnElectionTimeout() {
     Testbed testbed = new Testbed(REGION, 3);
     ComparedProtocol raft = compared(testbed, "raft");
@@ -91,7 +93,7 @@ class ProtocolComparisonTest {
     }
   }
 
-  @Integration
+  @Large
   @Test
   void machinesOfTwiceTheSpeedBearTwiceAsMuch() {
     Machine fast = new Machine(250, 1_000, 125);
@@ -106,6 +108,7 @@ class ProtocolComparisonTest {
   }
 
   @Test
+  @Large
   void operationsCostTheMessagesOfTheirRounds() {
     ComparedProtocol leaderless = compared(new Testbed(REGION, 3), "leaderless");
 
@@ -117,6 +120,7 @@ class ProtocolComparisonTest {
   }
 
   @Test
+  @Large
   void theSameSeedsGiveTheSameHoweverManyWorkAtIt() {
     Comparison one = compared(1);
 
@@ -141,6 +145,7 @@ class ProtocolComparisonTest {
 
   @ParameterizedTest
   @ValueSource(ints = {5, 99})
+  @Large
   void theRarerOperationHasALatencyInEveryRegion(int readPercent) {
     Latencies latencies = new Latencies();
     latencies.add(

@@ -17,7 +17,7 @@ import dev.synod.design.overload.OverloadResult.Outcome;
 import dev.synod.design.requirements.Fault;
 import dev.synod.design.requirements.Fault.Kind;
 import dev.synod.simulator.random.Prng;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -89,7 +89,7 @@ class PublishedExperimentsTest {
   }
 
   /** Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021, section 2.1. */
-  @Integration
+  @Large
   @Test
   void aRetryStormOutlastsItsCauseUnlessTheLoadOrTheQueueIsSmall() {
     Outcome storm = storm(280, 2, UNLIMITED);
@@ -105,7 +105,7 @@ class PublishedExperimentsTest {
   }
 
   /** Site Reliability Engineering, chapter 22: 5% of the requests hang until the deadline. */
-  @Integration
+  @Large
   @ParameterizedTest
   @CsvSource({"100000, 0.804", "1000, 0.05"})
   void aFewRequestsThatHangTakeAllThreads(double deadlineMs, double errors) {
@@ -165,6 +165,7 @@ class PublishedExperimentsTest {
   /** Brooker, Surprising Economics of Load-Balanced Systems, 2020: M/M/c queues at half load. */
   @ParameterizedTest
   @CsvSource({"5, 0.13", "10, 0.036"})
+  @Large
   void moreServersAtTheSameUtilizationMakeFewerCallsWait(int servers, double waiting) {
     Agenda agenda = new Agenda();
     Slots slots = new Slots(agenda, servers, UNLIMITED);
@@ -200,6 +201,7 @@ class PublishedExperimentsTest {
   }
 
   @Test
+  @Large
   void settingsThatCollapseAreViolatedAndThoseNearTheTippingPointAreUnknown() {
     assertThat(proof(220, UNLIMITED).isViolated()).isTrue();
     assertThat(proof(125, UNLIMITED).isUnknown()).isTrue();

@@ -13,6 +13,7 @@ import dev.synod.design.overload.CallModel.Service;
 import dev.synod.design.overload.CallModel.Step;
 import dev.synod.design.requirements.Fault;
 import dev.synod.design.requirements.Fault.Kind;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -62,6 +63,7 @@ class SampleTest {
   /** Ten threads without a queue lose 21.5% of a load of ten erlangs (Erlang B). */
   @ParameterizedTest
   @CsvSource({"1, 1", "400, 400", "400, 4", "2, 8"})
+  @Large
   void aCalleeHasItsRealLoadWhicheverServiceIsLarger(int callers, int callees) {
     double rate = 100.0 * callees;
     Call call =
@@ -102,6 +104,7 @@ class SampleTest {
   }
 
   @Test
+  @Large
   void aProviderCountsTheCallsOfAllInstancesAgainstItsLimit() {
     Delay fast = new Delay.Constant(1e6);
     Call call = new Call("api.get", "api", "api", null, fast, false, 0, null, 1, false, null, ONCE);

@@ -6,6 +6,7 @@ import dev.synod.engines.files.ConfigurationFile;
 import dev.synod.rehearsal.PublishedLag;
 import dev.synod.rehearsal.configuration.ClusterConfiguration;
 import dev.synod.rehearsal.failover.FaultResult.Outcome;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ class InjectedLagTest {
   }
 
   @Test
+  @Large
   void sentinelsLimitOnDisconnectedReplicasIsStatedAsUntested() throws Exception {
     String text = "sentinel monitor m a 1 2\nsentinel down-after-milliseconds m 5000";
 

@@ -10,6 +10,7 @@ import dev.synod.design.rehearsal.RehearsalResult.Verdict;
 import dev.synod.rehearsal.client.Answer;
 import dev.synod.rehearsal.client.EngineClient;
 import dev.synod.rehearsal.instructions.Operations.Statement;
+import dev.synod.testing.Large;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -154,6 +155,7 @@ class InvariantTrialTest {
         "no-gap",
         "in-order"
       })
+  @Large
   void aForgottenInvariantIsFound(String forgotten) {
     assertThat(found(Verdict.VIOLATED, forgotten)).containsExactly(forgotten);
   }

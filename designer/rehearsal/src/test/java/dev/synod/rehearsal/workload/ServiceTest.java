@@ -7,6 +7,7 @@ import dev.synod.core.topology.Place;
 import dev.synod.rehearsal.client.Answer;
 import dev.synod.rehearsal.client.EngineClient;
 import dev.synod.rehearsal.instructions.Operations.Statement;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -94,6 +95,7 @@ class ServiceTest {
   }
 
   @Test
+  @Large
   void aClientDoesNotEndUnnoticed() throws Exception {
     CountDownLatch called = new CountDownLatch(1);
     try (Service service = new Service(SampleData.of(REQUIREMENTS), NO_CALLS, 1)) {

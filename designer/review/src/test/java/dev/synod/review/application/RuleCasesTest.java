@@ -3,6 +3,8 @@ package dev.synod.review.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.review.application.rules.Fault;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Reviews the files in {@code cases}, of which each rule has one. A line {@code === name} begins a
  * {@link SourceCase}. A comment {@code // ! rule} marks each line that must have a suspicion.
  */
+@Large
+@Essential
 class RuleCasesTest {
 
   static List<Arguments> cases() throws IOException {

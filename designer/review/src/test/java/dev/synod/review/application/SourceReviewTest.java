@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.review.application.project.Service;
 import dev.synod.review.application.rules.Fault;
 import dev.synod.review.application.rules.Suspicion;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -100,6 +101,7 @@ class SourceReviewTest {
 
   @ParameterizedTest
   @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
+  @Large
   void readsOtherEncodingsAndLineEnds(Charset charset, boolean byteOrderMark) throws IOException {
     List<Suspicion> expected = review("// café\n" + RETRY).suspicions();
     Path file = directory.resolve(SourceCase.MAIN_FILE);
@@ -110,6 +112,7 @@ class SourceReviewTest {
   }
 
   @Test
+  @Large
   void namesCodeThatExceedsALimit() throws IOException {
     StringBuilder text = new StringBuilder(RETRY + "@GetMapping ");
     for (int i = 0; i < 60; i++) {
@@ -201,6 +204,7 @@ class SourceReviewTest {
   }
 
   @Test
+  @Large
   void aFailureInOneServiceLeavesTheOthers() throws IOException {
     String overflowing =
         "@RestController class Deep { @GetMapping(A" + " + A".repeat(50_000) + ") void get() {} }";
@@ -248,11 +252,13 @@ class SourceReviewTest {
   }
 
   @Test
+  @Large
   void suspectsNothingInTheRepairedShop() throws IOException {
     assertThat(reviewShop("repaired")).isEmpty();
   }
 
   @Test
+  @Large
   void findsTheFaultsOfTheShop() throws IOException {
     assertThat(reviewShop("production"))
         .containsExactlyInAnyOrder(

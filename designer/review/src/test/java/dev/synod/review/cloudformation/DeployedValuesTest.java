@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.review.source.Inventory.Skipped;
 import dev.synod.review.source.Inventory.Subject;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,6 +69,7 @@ class DeployedValuesTest {
           create.py | create_stack(Parameters=[{"ParameterKey": "Standby", "ParameterValue": x}])
           ci.yaml | Resources: {P: {Type: A::B, ParameterOverrides: '{"Standby": "false"}'}}
           """)
+  @Large
   void aDefaultIsUnknownIfAnotherToolReplacesIt(String file, String text) throws Exception {
     Repository repository = with("db.yaml", DATABASE).with(file, text);
 
@@ -112,6 +114,7 @@ class DeployedValuesTest {
           ${param:other, true} | Db [1, 2]
           true | Db [2]
           """)
+  @Large
   void aServiceHasAResultForEachStageThatItLists(String value, String nodes) throws Exception {
     with("config/qa.yml", "standby: true").with("config/prod.yml", "size: 3");
 

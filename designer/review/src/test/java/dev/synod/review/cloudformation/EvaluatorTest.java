@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.DataStore;
 import dev.synod.review.source.Inventory;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,7 @@ class EvaluatorTest {
           "${self:custom.standby}"                                       | [1, 2]
           !Transform {Name: Standby}                                     | [1, 2]
           """)
+  @Large
   void anExpressionHasItsValueOrIsUnknown(String expression, String nodes) throws Exception {
     assertThat(with(expression).nodes()).containsExactly("Orders " + nodes);
   }
@@ -101,6 +103,7 @@ class EvaluatorTest {
   }
 
   @Test
+  @Large
   void aNoEchoValueIsNeverShown() throws Exception {
     Repository repository = with("!Select [1, !Split [',', !Ref Hidden]]");
 
@@ -188,6 +191,7 @@ class EvaluatorTest {
   }
 
   @Test
+  @Large
   void aSubnetThatMayBeAbsentDoesNotCountAsAZone() throws Exception {
     String template =
         """

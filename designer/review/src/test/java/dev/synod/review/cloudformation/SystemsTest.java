@@ -12,6 +12,7 @@ import dev.synod.engines.store.Failure;
 import dev.synod.engines.store.Loss;
 import dev.synod.review.source.Documents;
 import dev.synod.review.source.Node;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reviews the systems in {@code systems.yaml}, each of which has a store named {@code Store}. */
+@Large
 class SystemsTest {
 
   private static final Pattern ASSIGNMENT =

@@ -7,6 +7,7 @@ import dev.synod.engines.store.Failure;
 import dev.synod.engines.store.Loss;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class TemplateFilesTest {
         "a-stack.txt",
         "cdk.out/A.template.json"
       })
+  @Large
   void aTemplateIsRecognizedByItsStructure(String name) throws Exception {
     String text =
         "{\"Description\": \"%s\", \"Resources\": {\"T\": {\"Type\": \"AWS::DynamoDB::Table\"}}}";

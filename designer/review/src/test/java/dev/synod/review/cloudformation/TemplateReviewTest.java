@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.DataStore;
 import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,7 @@ class TemplateReviewTest {
           samconfig.toml   | prod.deploy.parameters.parameter_overrides = "Standby=true"    | [2]
           samconfig.yml | prod: {global: {parameters: {parameter_overrides: [Standby=true]}}} | [2]
           """)
+  @Large
   void aParameterFileOverridesTheDefault(String name, String text, String nodes) throws Exception {
     Repository repository = with("", "!Ref Standby", "").with(name, text);
 

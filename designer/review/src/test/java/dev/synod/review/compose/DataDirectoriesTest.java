@@ -13,6 +13,7 @@ import dev.synod.engines.store.Loss;
 import dev.synod.review.container.Precautions;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Risk;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ class DataDirectoriesTest {
           apache/kafka                | /var/lib/kafka/data      | KAFKA_LOG_DIRS=/var/lib/kafka/data/log
           coreos/etcd                 | /etcd-data               | ETCD_DATA_DIR=/etcd-data/data
           """)
+  @Large
   void theFixNamesTheDocumentedMountPointAndWorks(String service, String point, String variable)
       throws DocumentException {
     assertThat(read(service).risks())

@@ -8,6 +8,7 @@ import dev.synod.engines.store.Loss;
 import dev.synod.engines.store.Uncertainty;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Risk;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -135,6 +136,7 @@ class EngineRulesTest {
     "kafka, default.replication.factor, 1, 4, replicas-exceed-brokers",
     "kafka, offsets.topic.replication.factor, 1, 4, replicas-exceed-brokers"
   })
+  @Large
   void aSettingGivesTheSameFindingInEachFormat(
       String engine, String key, String safe, String unsafe, String rule) throws Exception {
     Formats formats = FORMATS.get(engine);
@@ -204,6 +206,7 @@ class EngineRulesTest {
     "--replication-factor 3 --config min.insync.replicas=1, 1",
     "--replication-factor 3 --config min.insync.replicas=2, 0"
   })
+  @Large
   void theDefaultsOfBrokersDoNotCoverAWeakerTopicOfAJob(String options, int doubts)
       throws Exception {
     String job =
@@ -238,6 +241,7 @@ class EngineRulesTest {
     "mysql, SET PERSIST sync_binlog = 0;, 1",
     "redis, CONFIG SET appendonly no, 1"
   })
+  @Large
   void aMountedScriptPutsOnlyItsOwnStoreInDoubt(String image, String script, int doubts)
       throws Exception {
     Files.writeString(Files.createDirectory(directory.resolve("init")).resolve("a.sql"), script);

@@ -6,7 +6,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.review.hcl.Unknown.Cause;
 import dev.synod.review.hcl.Unknown.Kind;
 import dev.synod.review.hcl.Unknown.Reference;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -209,6 +209,7 @@ class EvaluatorTest {
   }
 
   @Test
+  @Large
   void aRegularExpressionCannotExhaustTheMemoryTheStackOrTheTime() {
     assertResults(
         """
@@ -232,7 +233,7 @@ class EvaluatorTest {
   }
 
   @Test
-  @Integration
+  @Large
   void anExpensiveExpressionIsUnknownEvenInTry() {
     String wide = "format(\"%999s\", \"\")";
     for (String expensive :

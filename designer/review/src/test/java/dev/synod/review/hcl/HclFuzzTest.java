@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.design.document.DocumentException;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Large
 class HclFuzzTest {
 
   private static final String CHARACTERS = "{}[]()\"\\$%~<>-=,.:?*/#\n\r 019eaE!&|\0\ud83d\u00a0";

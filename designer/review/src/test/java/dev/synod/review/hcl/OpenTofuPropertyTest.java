@@ -3,6 +3,7 @@ package dev.synod.review.hcl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.design.document.DocumentException;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the evaluator with {@code tofu console}. */
 @RequiresTool("tofu")
+@Essential
 class OpenTofuPropertyTest {
 
   private static final String FAILS = "fails";

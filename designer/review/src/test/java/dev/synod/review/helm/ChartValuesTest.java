@@ -9,6 +9,7 @@ import dev.synod.engines.store.Failure;
 import dev.synod.engines.store.Location;
 import dev.synod.engines.store.Loss;
 import dev.synod.review.source.Node;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -84,6 +85,7 @@ class ChartValuesTest {
           other/wiki | store: {image: "mongo:8"} | Helm/r/store (MongoDB): Synod does not read the values of the chart wiki
           bitnami/ghost | replicaCount: 1 | Helm/r/mysql (MySQL): Synod does not read the values of the chart ghost
           """)
+  @Large
   void aChartIsJudgedByItsValuesOrNamed(String chart, String values, String expected) {
     assertThat(release(chart, values, "").stores()).containsExactly(expected);
   }
@@ -127,6 +129,7 @@ class ChartValuesTest {
         "dandy/redis-ha",
         "cnpg/cluster"
       })
+  @Large
   void ordinaryValuesLeaveEachChartJudged(String chart) {
     String values =
         "metrics: {enabled: true}, resources: {limits: {cpu: 1}}, commonLabels: {team: <since>},"
@@ -136,6 +139,7 @@ class ChartValuesTest {
 
   @ParameterizedTest
   @CsvSource({"sentinel, all", "replica, none"})
+  @Large
   void withSentinelsOnlyTheirPolicyDeletesTheClaims(String key, String loss)
       throws DocumentException {
     String values =
@@ -161,6 +165,7 @@ class ChartValuesTest {
           topics: [{replicationFactor: 3, config: {unclean.leader.election.enable: true}}] | overrides
           postScript: create | does not evaluate the value provisioning.postScript
           """)
+  @Large
   void brokersAreJudgedOnlyIfTheirDefaultsCoverTheChartsTopics(String topics, String expected) {
     String values =
         "overrideConfiguration: {default.replication.factor: 3, min.insync.replicas: 2},"
@@ -334,6 +339,7 @@ class ChartValuesTest {
           bitnami/kafka | controller: {replicaCount: 1, persistence: {enabled: false}}
           valkey-helm/valkey | dataStorage: {enabled: false}
           """)
+  @Large
   void thePrintedValuesKeepTheDataInANodeFailure(String chart, String values)
       throws DocumentException {
     Location at = Location.of("values.yaml");

@@ -2,6 +2,7 @@ package dev.synod.review.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,6 +55,7 @@ class HiddenStoresTest {
           a/app-template | 2.6.0 | controllers: {main: {containers: {main: {image: {repository: mongo, tag: 8}}}}}, persistence: {config: {storageClass: gp3, globalMounts: [{path: /data/db}]}} | Deployment/r all
           bitnami/redis | 22 | commonConfiguration: null | Helm/r (Redis)
           """)
+  @Large
   void valuesShowAStore(String chart, String version, String values, String expected) {
     assertThat(release(chart, version, values.replace("CLUSTER", CLUSTER)))
         .anyMatch(each -> each.startsWith(expected))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Location;
 import dev.synod.review.source.Sources;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Essential
 class LocalChartTest {
 
   private static final String CHART =

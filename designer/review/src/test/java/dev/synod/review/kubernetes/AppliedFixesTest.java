@@ -11,7 +11,7 @@ import dev.synod.review.container.BackupJob;
 import dev.synod.review.discovery.Discovery;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Risk;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies each fix that the readers of containers and operators can print, and reviews again. */
-@Integration
+@Large
 class AppliedFixesTest {
 
   private static final Path SOURCES = Path.of("src/main/java/dev/synod/review");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.engines.store.DataStore;
 import dev.synod.review.discovery.Discovery;
 import dev.synod.review.source.Inventory;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,6 +77,7 @@ class DeploymentsTest {
           {kind: ConfigMap, name: settings}, {kind: Secret, name: count}   | [COUNT]
           {kind: Secret, name: other}                                      | [3]
           """)
+  @Large
   void aDefaultCountsOnlyIfNoSourceMaySetTheVariable(String sources, String expected)
       throws Exception {
     String secret = "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {%s: '7'}}";

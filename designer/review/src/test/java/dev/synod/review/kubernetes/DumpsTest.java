@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.engines.store.Failure;
 import dev.synod.review.source.Inventory;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,7 @@ class DumpsTest {
           d() { pg_dump -h db -f /dumps/a shop & }; d; wait => counts
           sleep 9 & pg_dump -h db -f /dumps/a shop 2>&1; sleep 9 & => counts
           """)
+  @Large
   void aDumpCountsOnlyIfItsRowsAreKept(String script, String expected) {
     assertThat(verdict(read(POSTGRES, cronJob("postgres:17", script)))).isEqualTo(expected);
   }
@@ -184,6 +186,7 @@ class DumpsTest {
           coreos/etcd:v3.6.0 => etcdctl --endpoints http://db:2379 snapshot save /dumps/a => counts
           coreos/etcd:v3.6.0 => etcdctl snapshot save /tmp/a --endpoints=db:2379 => fails
           """)
+  @Large
   void eachProgramHasItsOwnOptions(String image, String script, String expected) {
     assertThat(verdict(read(server(image), cronJob(image, script)))).isEqualTo(expected);
   }
@@ -199,6 +202,7 @@ class DumpsTest {
     "alpine, apk add postgresql16-client;, fails",
     "alpine, apk add postgresql17-client;, counts"
   })
+  @Large
   void aClientMustNotBeOlderThanItsServer(String image, String before, String expected) {
     String job = cronJob(image, before + DUMP);
 
@@ -314,6 +318,7 @@ class DumpsTest {
 
   @Scaled
   @Test
+  @Large
   void noScriptWithoutADestinationCounts() {
     List<String> parts =
         List.of(

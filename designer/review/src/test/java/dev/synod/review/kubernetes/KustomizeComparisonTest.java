@@ -8,6 +8,7 @@ import dev.synod.review.source.Documents;
 import dev.synod.review.source.Node;
 import dev.synod.review.source.Sources;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import dev.synod.testing.Scaled;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares generated overlays with the official program. {@code -Dcases} sets their number. */
 @Scaled
+@Essential
 class KustomizeComparisonTest {
 
   private static final int CASES = Integer.getInteger("cases", Cases.of(6, 12));

@@ -13,6 +13,7 @@ import dev.synod.engines.store.Failure;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Inventory.Skipped;
 import dev.synod.review.source.Inventory.Subject;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class SafeguardsTest {
           ACL +@admin --masteruser s | auth-pass m hunter2; sentinel auth-user m s | ? |
           --aclfile /secret/users.acl | resolve-hostnames yes | ? |
           """)
+  @Large
   void aFailoverNeedsWorkingLogins(
       String arguments, String directives, String downtime, String rule) {
     String acl = "--masterauth hunter2 --user default off --user s on \">hunter2\" allchannels";
@@ -96,6 +98,7 @@ class SafeguardsTest {
           'mongo:8' | /data/db | TYPICAL
           'mongo:4.4', args: [--replSet, r] | /data/db | TYPICAL
           """)
+  @Large
   void theDefaultsOfAnImageDecideWhatANodeLoses(String container, String mount, String loss) {
     String server =
         statefulSet(
@@ -119,6 +122,7 @@ class SafeguardsTest {
           template: {} | config: {s3Url: 'https://s3.example.com'} | ?/?
           paused: true | provider: aws | ALL/REBUILD
           """)
+  @Large
   void veleroNeedsVolumesAndAPlaceForThem(String schedule, String location, String expected) {
     Inventory found =
         read(

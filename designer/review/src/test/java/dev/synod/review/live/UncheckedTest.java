@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.inspection.server.Schema;
 import dev.synod.review.verdict.Unchecked;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ class UncheckedTest {
           orders.parent in orders.id      | foreign-key | false
           no two have the same code       | unique      | false
           """)
+  @Large
   void anInvariantIsCheckedOnlyIfAConstraintImpliesIt(String expr, String type, boolean checked)
       throws Exception {
     String keys =

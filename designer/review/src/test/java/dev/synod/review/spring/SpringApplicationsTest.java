@@ -10,6 +10,7 @@ import dev.synod.engines.store.Location;
 import dev.synod.engines.store.Loss;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Risk;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -65,6 +66,7 @@ class SpringApplicationsTest {
           no-redis-timeout        | data.redis.host=cache
           ''                      | data.redis.host=cache;data.redis.timeout=2s
           """)
+  @Large
   void eachRuleFindsItsSettingWithoutQuotingIt(String rule, String properties)
       throws DocumentException {
     List<Risk> risks =

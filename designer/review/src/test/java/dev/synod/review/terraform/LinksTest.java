@@ -3,6 +3,7 @@ package dev.synod.review.terraform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,7 @@ class LinksTest {
   }
 
   @Test
+  @Large
   void tooManyCandidatesLeaveALinkUnknown() throws Exception {
     replicaOf("local.source").call("m", "'tags':'@local.tags'");
     for (int i = 0; i < 200; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.Change;
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,7 @@ class PrerequisitesTest {
           azurerm_managed_redis | 'sku_name':'Balanced_B1' | 'sku_name':'Balanced_B10' | Balanced_B3
           azurerm_managed_redis | 'high_availability_enabled':false | 'name':'r' | high_availability_enabled
           """)
+  @Large
   void aFixNamesWhatItRequiresOnlyIfThatIsMissing(
       String type, String lacking, String sufficient, String requirement) throws Exception {
     assertThat(required(type, lacking)).anyMatch(each -> each.contains(requirement));

@@ -8,6 +8,7 @@ import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
 import dev.synod.review.container.Schedule;
 import dev.synod.review.source.Inventory;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -43,6 +44,7 @@ class TerraformReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  @Large
   void encodingLineEndsAndKeyOrderDoNotMatter(String charset) throws Exception {
     String plan = RecordedPlansTest.plan("aws");
     String sorted =
@@ -169,6 +171,7 @@ class TerraformReaderTest {
   }
 
   @Test
+  @Large
   void readingStopsAtTheResourceLimit() {
     assertThatThrownBy(
             () -> read("{'resource_changes':[" + "{},".repeat(PlanParser.MAXIMUM_RESOURCES + 1)))

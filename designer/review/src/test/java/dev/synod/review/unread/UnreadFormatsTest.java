@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import dev.synod.design.document.Resources;
 import dev.synod.review.discovery.Discovery;
 import dev.synod.review.source.Inventory.Skipped;
+import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,7 @@ class UnreadFormatsTest {
 
   @ParameterizedTest
   @MethodSource("cases")
+  @Large
   void namesTheStoresAndNothingElse(String expected, String files) throws Exception {
     String found =
         review(files).stream()

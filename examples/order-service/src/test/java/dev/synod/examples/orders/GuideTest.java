@@ -2,7 +2,9 @@ package dev.synod.examples.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Essential;
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The guides show Spring code that is compiled. */
+@Large
+@Essential
 class GuideTest {
 
   private static final String GUIDE = "docs/libraries/spring-boot.md";

@@ -8,6 +8,8 @@ import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.Tasks;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +32,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.client.RestClient;
 
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Large
+@Essential
 class OrderServiceTest {
 
   private static ConfigurableApplicationContext application;

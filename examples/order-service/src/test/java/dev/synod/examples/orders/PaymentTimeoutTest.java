@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.examples.orders.Checkout.Payment;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.test.AutoConfigureTestTasks;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -14,6 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 @SpringBootTest(properties = {"spring.datasource.url=jdbc:h2:mem:shop", "shop.payment-timeout=3d"})
 @AutoConfigureTestTasks
+@Large
 class PaymentTimeoutTest {
   @Autowired TestTasks tasks;
   @Autowired Orders orders;

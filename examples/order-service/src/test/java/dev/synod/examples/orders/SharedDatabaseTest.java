@@ -2,7 +2,7 @@ package dev.synod.examples.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Integration
+@Large
 class SharedDatabaseTest {
 
   private static final String MUCH =

@@ -2,7 +2,7 @@ package dev.synod.examples.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Integration
+@Large
 class SurvivalTest {
 
   @TempDir private Path folder;

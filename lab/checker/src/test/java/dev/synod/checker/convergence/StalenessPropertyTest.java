@@ -11,6 +11,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class StalenessPropertyTest {
 
   private static final int CASES = Cases.of(10_000, 40_000);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.checker.isolation.TransactionHistory;
 import dev.synod.core.history.Call;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class ElleLinesPropertyTest {
 
   private static final int CASES = Cases.of(600, 2_000);

@@ -2,6 +2,7 @@ package dev.synod.checker.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -187,6 +188,7 @@ class HistoryReaderFuzzTest {
   }
 
   @Test
+  @Large
   void anyContentGivesAHistoryOrAFormatErrorWithItsPlace() throws IOException {
     int refused = 0;
     for (long seed = 0; seed < CASES; seed++) {

@@ -9,6 +9,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -299,6 +300,7 @@ class HistoryReaderTest {
           [] []                                                     | h:1:4: found [], expected the end of the file after the vector of op maps
           INFO jepsen.util - 0 :invoke                              | h:1:29: found the end of the line, expected a function
           """)
+  @Large
   void badContentHasOneClearError(String text, String message) {
     assertThatThrownBy(() -> calls(text))
         .isInstanceOf(HistoryFormatException.class)
@@ -352,6 +354,7 @@ class HistoryReaderTest {
   }
 
   @Test
+  @Large
   void deepNestingIsRefusedAndNotFollowed() {
     String deep = "[".repeat(1_000_000);
     assertThatThrownBy(() -> calls("{\"process\":0,\"type\":" + deep))
@@ -365,6 +368,7 @@ class HistoryReaderTest {
   }
 
   @Test
+  @Large
   void aLineBeyondTheLimitIsRefusedBeforeItIsWholeInMemory() {
     String long1 = "0 :invoke :write " + "1".repeat(Limits.LINE_CHARACTERS);
     assertThatThrownBy(() -> calls(long1)).hasMessageContaining("a line of more than 33554432");

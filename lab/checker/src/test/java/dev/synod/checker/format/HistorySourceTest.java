@@ -12,6 +12,7 @@ import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -194,6 +195,7 @@ class HistorySourceTest {
   }
 
   @Test
+  @Large
   void onlyAFileThatLeavesEllesUsualFormLateIsOpenedAgain() throws IOException {
     String unusual = "{:process 1, :type :ok, :f :txn, :value [[:append :x 1]]}\n";
     assertThat(reopenings(longElleFile(), 8_000)).isZero();
@@ -217,6 +219,7 @@ class HistorySourceTest {
   }
 
   @Test
+  @Large
   void aPipeMayLeaveEllesUsualFormLate() throws IOException {
     String unusual = "{:process 1, :type :ok, :f :txn, :value [[:append :x 1]]}\n";
     String more = longElleFile().replace(":append 1", ":append 2");

@@ -10,7 +10,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -235,7 +235,7 @@ class OtherToolsTest {
             file + ":2:34: found enqueue(3), expected a cas-register operation");
   }
 
-  @Integration
+  @Large
   @Test
   void anEdnFileMayBeOneLineOfAnyLength() throws IOException {
     String pair =
@@ -245,6 +245,7 @@ class OtherToolsTest {
   }
 
   @Test
+  @Large
   void eventsWithKeysInTuplesAreFollowedByMoreOfThem() {
     String tuple = "{:process %d, :type :invoke, :f :read, :value [\"k\" nil]}%n";
     StringBuilder text = new StringBuilder();

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.checker.RandomHistories;
 import dev.synod.core.history.History;
+import dev.synod.testing.Large;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+@Large
 class RoundTripPropertyTest {
 
   @Test

@@ -14,6 +14,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -257,6 +258,7 @@ class IsolationCheckerTest {
   }
 
   @Test
+  @Large
   void snapshotsOfManySessionsAreOrderedWithoutTimes() {
     TransactionHistory history = snapshots(25, 4_000);
     Budget budget = Budget.STANDARD.withSteps(5_000_000);

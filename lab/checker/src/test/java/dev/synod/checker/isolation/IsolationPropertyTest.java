@@ -8,6 +8,7 @@ import dev.synod.core.guarantee.Verdict;
 import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.Call;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every level against the axioms, tried on every order of commits of many small histories. */
 @Scaled
+@Large
 class IsolationPropertyTest {
 
   private static final int HISTORIES = Cases.of(600, 2_000);

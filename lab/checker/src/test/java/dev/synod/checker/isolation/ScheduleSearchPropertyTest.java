@@ -10,6 +10,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * exactly where there is one.
  */
 @Scaled
+@Large
 class ScheduleSearchPropertyTest {
 
   private static final int HISTORIES = Cases.of(800, 2_500);

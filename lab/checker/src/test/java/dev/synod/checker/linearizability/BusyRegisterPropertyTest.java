@@ -13,7 +13,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +36,7 @@ class BusyRegisterPropertyTest {
   }
 
   @Test
+  @Large
   void everyVerdictAgreesWithBruteForce() {
     List<String> explanations = new ArrayList<>();
     for (long seed = 0; seed < HISTORIES; seed++) {
@@ -55,6 +56,7 @@ class BusyRegisterPropertyTest {
   }
 
   @Test
+  @Large
   void aPartThatIsImpossibleFromAnyStateMakesTheHistoryImpossible() {
     int impossible = 0;
     for (long seed = 0; seed < HISTORIES; seed++) {
@@ -79,6 +81,7 @@ class BusyRegisterPropertyTest {
   }
 
   @Test
+  @Large
   void noPartOfALinearizableHistoryIsImpossibleWhateverItsTimeoutsAndItsClock() {
     for (long seed = 0; seed < Cases.of(150, 600); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
@@ -143,7 +146,7 @@ class BusyRegisterPropertyTest {
     assertThat(isImpossible(history, 5, 22)).isFalse();
   }
 
-  @Integration
+  @Large
   @Test
   void aLongHistoryOfManyClientsIsDecidedInFewStepsWithFewCalls() {
     Budget budget = Budget.STANDARD.withSteps(4_000_000);

@@ -18,6 +18,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every data type: small histories against brute force, and against the type itself. */
 @Scaled
+@Large
 class DataTypesPropertyTest {
 
   private static final int CASES = Cases.of(400, 1_500);

@@ -15,12 +15,14 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class LinearizabilityPropertyTest {
 
   private static final int CASES = Cases.of(1_000, 3_000);

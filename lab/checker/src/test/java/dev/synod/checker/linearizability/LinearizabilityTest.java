@@ -19,6 +19,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,6 +201,7 @@ class LinearizabilityTest {
 
   @Test
   @Scaled
+  @Large
   void callsThatNeverTakeEffectChangeNoVerdictHoweverManyAreOpen() {
     for (long seed = 0; seed < Cases.of(4_000, 20_000); seed++) {
       SplittableRandom random = new SplittableRandom(seed);

@@ -11,6 +11,7 @@ import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks that would take any amount of memory, in JVMs that have little. */
+@Large
 class MemoryTest {
 
   /** States of a hundred kilobytes each, and one for every set of writes that took effect. */

@@ -11,6 +11,7 @@ import dev.synod.checker.specification.Specification;
 import dev.synod.core.history.Call;
 import dev.synod.core.history.History;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each polynomial algorithm against the search, which knows nothing of it. */
 @Scaled
+@Large
 class PolynomialPropertyTest {
 
   private static final int CASES = Cases.of(200, 600);

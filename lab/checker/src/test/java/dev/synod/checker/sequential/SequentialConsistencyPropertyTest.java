@@ -17,6 +17,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -30,6 +31,7 @@ class SequentialConsistencyPropertyTest {
   private static final SequentialConsistency<Value> CHECKER = new SequentialConsistency<>(TYPE);
 
   @Test
+  @Large
   void theSearchAgreesWithTheDefinition() {
     int violations = 0;
     for (long seed = 0; seed < CASES; seed++) {
@@ -43,6 +45,7 @@ class SequentialConsistencyPropertyTest {
   }
 
   @Test
+  @Large
   void theWayOfUniqueWritesAgreesWithTheDefinitionToo() {
     int violations = 0;
     for (long seed = 0; seed < CASES; seed++) {
@@ -80,6 +83,7 @@ class SequentialConsistencyPropertyTest {
   }
 
   @Test
+  @Large
   void longHistoriesOfAnAtomicStoreHold() {
     for (long seed = 0; seed < Cases.of(100, 300); seed++) {
       History history = new RandomHistories(new SplittableRandom(seed), 6, 150, 3, 4, 2).valid();

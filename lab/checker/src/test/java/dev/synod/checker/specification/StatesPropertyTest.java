@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The immutable collections of states against those of the JDK. */
 @Scaled
+@Large
 class StatesPropertyTest {
 
   private static final int CASES = Cases.of(800, 3_000);

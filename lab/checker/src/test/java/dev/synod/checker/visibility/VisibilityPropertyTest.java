@@ -17,6 +17,7 @@ import dev.synod.core.guarantee.Witness;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Value;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The checks on sets and counters beside the definitions, and on stores that keep their word. */
 @Scaled
+@Large
 class VisibilityPropertyTest {
 
   private static final int CASES = Cases.of(1_000, 3_000);

@@ -20,7 +20,7 @@ import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Outcome;
 import dev.synod.core.history.Value;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -287,7 +287,7 @@ class VisibilityTest {
   }
 
   /** Steps grow with the calls, not with their square. */
-  @Integration
+  @Large
   @Test
   void tenTimesTheCallsTakeSomeTenTimesTheSteps() {
     for (Consistency guarantee : VisibilityPropertyTest.GUARANTEES) {

@@ -3,6 +3,7 @@ package dev.synod.junit.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.jdbc.Dump;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class RedactionTest {
           eyJhbGciOiJIUzI1NiJ9.eyJzdWIi…                     | ***…
           postgres://ann:hunter2@db/shop                     | postgres://ann:***@db/shop
           """)
+  @Large
   void removesSecretsAndKeepsTheRest(String text, String clean) {
     redaction.learn("it's correct horse");
     redaction.learn("4711");

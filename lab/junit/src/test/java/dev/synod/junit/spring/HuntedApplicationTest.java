@@ -13,6 +13,7 @@ import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.simulation.database.Servers;
+import dev.synod.testing.Large;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -224,6 +225,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void runsStartFromTheRowsMemoryStubsAndTimeOfAStateAndTheTestsContinueWithTheirOwn() {
     office.visitors().add("ann");
     caches.getCache("rows").put("A", "full");
@@ -306,6 +308,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void aRestartDoesNotInsertTheSampleRowsAgainAndSaysSo() {
     Simulation crashes = Simulation.seeds(1).withFaults(Fault.CRASH).withFaultLimit(1);
     Stage.Body read =
@@ -323,6 +326,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void aStageTellsWhetherItsRunsUsedWhatEachInstanceHasOfItsOwn() {
     State state = application.capture();
     Function<Stage.Body, Boolean> usesProcess =
@@ -347,6 +351,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void eachOfSeveralBodiesStartsFromTheStateAndFailsAlone() {
     Stage.Body add = (run, instances) -> office.add("A1");
     Stage.Body fail = (run, instances) -> assertThat(seats()).contains("A1");
@@ -359,6 +364,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void aStaticFieldThatChangesRulesOutTwoInstancesButNotOne() {
     State state = application.capture();
     Stage.Body count =
@@ -377,6 +383,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void aMockThatOnlyTheFirstInstanceHasRulesOutTwo() {
     Office target = (Office) BeanProxies.target(office);
     EntityManager real = target.entities;
@@ -390,6 +397,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void jobsRunReallyForTheTestsAndInVirtualTimeForTheTrialsOfAPausedContext() throws Exception {
     office.ticks().drainPermits();
     assertThat(office.ticks().tryAcquire(1, TimeUnit.MINUTES)).isTrue();
@@ -480,6 +488,7 @@ class HuntedApplicationTest {
 
   @Test
   @WithAgent
+  @Large
   void anEmptyDatabaseWithoutACloneIsIsolatedOnlyIfItIsDisposable() {
     jdbc.execute("create user borrower");
     var database =
@@ -497,6 +506,7 @@ class HuntedApplicationTest {
   }
 
   @Test
+  @Large
   void aDisposableDatabaseGetsItsRowsBackAndTrialsCanRunWhileTheContextCloses() {
     var database = new DriverManagerDataSource("jdbc:h2:mem:hunted;DB_CLOSE_DELAY=-1");
     JdbcTemplate original = new JdbcTemplate(database);

@@ -10,6 +10,7 @@ import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.simulation.database.Servers;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -189,6 +190,7 @@ class IsolationTest {
   }
 
   @Test
+  @Large
   void aQuarantineStopsTheLateDeliveryOfAThreadThatWasRunningAlready() throws Exception {
     try (var worker = Executors.newSingleThreadExecutor();
         Socket kept = worker.submit(this::connect).get();
@@ -224,6 +226,7 @@ class IsolationTest {
   }
 
   @Test
+  @Large
   void mailIsDroppedOnlyInAScope() throws Exception {
     var sender = new JavaMailSenderImpl();
     sender.setHost(LOOPBACK.getHostAddress());
@@ -238,6 +241,7 @@ class IsolationTest {
   }
 
   @Test
+  @Large
   void templatesDropMessagesAndAPlainProducerQueuesNone() {
     String host = LOOPBACK.getHostAddress();
     Map<String, Object> kafka = Map.of("bootstrap.servers", host + ":" + address.getPort());
@@ -330,6 +334,7 @@ class IsolationTest {
   }
 
   @Test
+  @Large
   void aLibraryWithNativeIoIsAnObstacle() {
     var context = new GenericApplicationContext();
     assertThat(Isolation.obstacle(context)).isEmpty();

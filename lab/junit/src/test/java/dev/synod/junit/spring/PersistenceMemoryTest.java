@@ -2,6 +2,7 @@ package dev.synod.junit.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import jakarta.persistence.Cache;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
+@Large
 class PersistenceMemoryTest {
 
   @Test

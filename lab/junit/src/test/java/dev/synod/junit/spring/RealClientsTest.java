@@ -3,12 +3,14 @@ package dev.synod.junit.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.spring.redis.RedisHook;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
+@Large
 class RealClientsTest {
 
   /** It is public so that a proxy can extend it. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoClient;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -72,11 +73,13 @@ class RealServersTest {
   }
 
   @Test
+  @Large
   void aRequestToTheWebServerIsAnError() {
     assertThat(Launch.failure(Cases.class, "realHttp")).hasMessageContaining("over real HTTP");
   }
 
   @Test
+  @Large
   void aMongoClientIsAnError() {
     assertThat(Launch.failure(Cases.class, "mongo"))
         .hasMessageContainingAll("uses MongoDB through the bean 'mongo'", "@Simulated(remote)");

@@ -8,6 +8,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.simulation.database.Servers;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtensionConfig;
 import org.springframework.test.context.support.DependencyInjectionTestExecutionListener;
 
 /** The set-up and tear-down of a simulated test run on its clone. */
+@Large
 class SetUpTest {
 
   private static final String URL = Servers.postgres("set_up");

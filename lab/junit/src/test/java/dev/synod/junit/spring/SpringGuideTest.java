@@ -3,7 +3,7 @@ package dev.synod.junit.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.GuideCode;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java blocks of the guide are the files of a project, whose tests fail as the guide says. */
-@Integration
+@Large
 class SpringGuideTest {
 
   private static final String METHOD = "sellsTheLastHatOnce";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.jvm.WithAgent;
+import dev.synod.testing.Large;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Duration;
@@ -257,6 +258,7 @@ class StartTimeTest {
   }
 
   @Test
+  @Large
   void aScriptAndAClockBeanSeeTheStart() {
     assertThat(race(InDatabase.class, "script")).doesNotContain("synod.start", OTHER_CLOCK);
     assertThat(race(InDatabase.class, "scriptInMarch")).doesNotContain("synod.start");
@@ -266,11 +268,13 @@ class StartTimeTest {
 
   @ParameterizedTest
   @ValueSource(classes = {FromJvm.class, FromBeforeAll.class, FromField.class})
+  @Large
   void theRunsFollowASetUpThatReadsTheRealClock(Class<?> test) {
     assertThat(race(test, "race")).doesNotContain(OTHER_CLOCK);
   }
 
   @Test
+  @Large
   void dataOfTheStartupMovesTheStartAndAReplayOnAnotherDayFailsToo() {
     ORIGINAL.update(COUPON);
     String report = race(InDatabase.class, "existing");
@@ -307,6 +311,7 @@ class StartTimeTest {
 
   @Test
   @WithAgent
+  @Large
   void withTheAgentTheClocksOfTheJvmShowTheStartToo() {
     assertThat(race(FromJvm.class, "race")).doesNotContain("synod.start");
     assertThat(race(WholeClassInMarch.class, "race")).doesNotContain(OTHER_CLOCK);

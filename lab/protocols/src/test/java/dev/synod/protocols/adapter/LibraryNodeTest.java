@@ -12,6 +12,7 @@ import dev.synod.core.protocol.LibraryMessage;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -197,6 +198,7 @@ class LibraryNodeTest {
   }
 
   @Test
+  @Large
   void taskThatResubmitsItselfForEverFailsTheStep() {
     assertThatThrownBy(() -> run(library -> again()))
         .hasMessage("a million tasks ran without time advancing");

@@ -3,10 +3,12 @@ package dev.synod.protocols.leaderless;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.NodeId;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Every set of copies, of every configuration that is small. */
+@Large
 class QuorumsPropertyTest {
 
   private static final int MOST_COPIES = 5;

@@ -8,6 +8,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Outbox;
 import dev.synod.protocols.multileader.MultiLeader.Conflicts;
+import dev.synod.testing.Large;
 import dev.synod.time.hybrid.HybridLogicalClock;
 import dev.synod.time.vector.Dot;
 import dev.synod.time.vector.VectorClock;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Replicas that get updates one by one or by comparing themselves, against what the plain
  * definitions say of the updates that each has.
  */
+@Large
 class StatePropertyTest {
 
   private static final int CASES = 500;

@@ -8,6 +8,7 @@ import dev.synod.core.history.Value;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.core.protocol.Response;
+import dev.synod.testing.Large;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -118,6 +119,7 @@ class FailoverManualTest {
 
   /** The same: the system may be unavailable for writes even though some servers are available. */
   @Test
+  @Large
   void nobodyIsPromotedWhoMayLackAWrite() {
     Cluster cluster = Cluster.of(5, 0, Map.of());
     new Client(cluster).write(0, 1);

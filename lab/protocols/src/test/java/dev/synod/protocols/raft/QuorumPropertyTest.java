@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.protocol.NodeId;
 import dev.synod.protocols.replication.Majority;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ class QuorumPropertyTest {
   }
 
   @Test
+  @Large
   void theValueReachedIsTheLargestThatEachQuorumHas() {
     for (long seed = 0; seed < CASES; seed++) {
       SeededRandom random = new SeededRandom(seed);

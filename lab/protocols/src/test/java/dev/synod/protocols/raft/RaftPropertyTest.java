@@ -8,6 +8,7 @@ import dev.synod.core.protocol.Family;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.core.protocol.Request;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whole clusters in a hostile network, a few thousand short lives of them. */
 @Scaled
+@Large
 class RaftPropertyTest {
 
   private static final int SEEDS = Integer.getInteger("raft.seeds", Cases.of(24, 60));

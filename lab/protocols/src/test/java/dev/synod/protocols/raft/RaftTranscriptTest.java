@@ -2,6 +2,7 @@ package dev.synod.protocols.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whole conversations, with all that each node did. After a deliberate change {@code
  * -Dtranscripts.rewrite=true} writes them anew; read the difference.
  */
+@Large
 class RaftTranscriptTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/transcripts");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.core.history.Operation;
 import dev.synod.core.history.Value;
 import dev.synod.core.protocol.Response;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -49,6 +50,7 @@ class StorePropertyTest {
   }
 
   @Test
+  @Large
   void theStoreHoldsWhatItsPlainTwinHoldsAndASnapshotLosesNothing() {
     for (int seed = 0; seed < CASES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

@@ -2,6 +2,7 @@ package dev.synod.prover.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -52,6 +53,7 @@ class BuildHashTest {
   }
 
   @Test
+  @Large
   void equalSourcesHaveEqualHashesWhereverTheyAreAndOthersHaveOthers()
       throws IOException, ReflectiveOperationException {
     source("here", "A.java", "class A {\n}\n");

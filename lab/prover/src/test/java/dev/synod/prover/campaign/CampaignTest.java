@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.synod.prover.run.TinyScenario;
 import dev.synod.prover.run.TinyStore;
 import dev.synod.prover.scenario.Scenario;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -41,6 +41,7 @@ class CampaignTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 4, 9})
+  @Large
   void totalsDoNotDependOnTheNumberOfWorkers(int workers) {
     Totals alone = whole(TinyScenario.calm(), 60);
 
@@ -53,6 +54,7 @@ class CampaignTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4, 16})
+  @Large
   void itStopsAtTheLowestSeedThatFails(int workers) {
     TinyScenario scenario = TinyScenario.failingAt(List.of(31L, 23L, 24L, 60L));
 
@@ -86,6 +88,7 @@ class CampaignTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 38})
+  @Large
   void oneThatGoesOnAfterAnInterruptComesToTheSameTotals(int interruptedAfter) {
     TinyScenario scenario = TinyScenario.calm();
     AtomicBoolean stop = new AtomicBoolean();
@@ -114,6 +117,7 @@ class CampaignTest {
   }
 
   @Test
+  @Large
   void oneThatIsCompleteRunsNothingMore() {
     TinyScenario scenario = TinyScenario.failingAt(List.of(3L));
     Totals failed = whole(scenario, 60);
@@ -171,7 +175,7 @@ class CampaignTest {
   }
 
   /** The results of all seeds after a slow one are kept until it is done: so there are not many. */
-  @Integration
+  @Large
   @Test
   void noMoreSeedsAreBegunBeyondASlowOneThanItsWindowHolds() {
     CountDownLatch slow = new CountDownLatch(1);
@@ -210,7 +214,7 @@ class CampaignTest {
     throw new AssertionError("seed " + begun.get() + " was begun while seed 0 was not done");
   }
 
-  @Integration
+  @Large
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void whoWaitsForASlowSeedEndsWhenThatOneFailsOrIsStopped(boolean fails) {
@@ -247,6 +251,7 @@ class CampaignTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7, 70})
+  @Large
   void theShardsTogetherAreTheWhole(int count) {
     List<Totals> shards = new ArrayList<>(shards(TinyScenario.calm(), 60, count));
     Collections.reverse(shards);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShardTest {
 
   @Test
+  @Large
   void theShardsOfACampaignShareOutItsSeedsWithoutGapOrOverlap() {
     Prng random = new Prng(1);
     for (int round = 0; round < 2_000; round++) {

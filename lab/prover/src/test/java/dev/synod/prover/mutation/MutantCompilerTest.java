@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.synod.core.protocol.Family;
 import dev.synod.protocols.raft.RaftFamily;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class MutantCompilerTest {
   }
 
   @Test
+  @Large
   void editsAreAppliedOneAfterTheOther() {
     assertThat(load(edit("\"one\"", "\"three\"")).name()).isEqualTo("three two");
     assertThat(load(edit("\"one\"", "\"three\""), edit("\"three\"", "\"four\"")).name())
@@ -66,6 +68,7 @@ class MutantCompilerTest {
   }
 
   @Test
+  @Large
   void theMutatedClassIsAnotherClassThanTheOriginal() {
     MutantCompiler raft = MutantLibrary.compiler(new RaftFamily(), CLASS_PATH);
     Family mutated = raft.load(MutantLibrary.mutants("raft").getFirst());
@@ -102,6 +105,7 @@ class MutantCompilerTest {
   }
 
   @Test
+  @Large
   void aMutantThatDoesNotCompileIsAnErrorThatSaysWhy() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> load(edit(".joined()", ".split()")))

@@ -10,7 +10,7 @@ import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.pattern.Scenarios;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Scenario;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,7 +61,7 @@ class ProtocolMutationTest {
         || Stream.of(Consistency.values()).anyMatch(model -> model.id().equals(guarantee));
   }
 
-  @Integration
+  @Large
   @ParameterizedTest
   @MethodSource("oneMutantForEachGuarantee")
   void aMutantOfEachGuaranteeIsCaught(Family family, Mutant mutant) {

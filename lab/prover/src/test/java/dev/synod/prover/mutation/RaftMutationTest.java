@@ -13,7 +13,8 @@ import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.scenario.Scenario;
 import dev.synod.simulator.Violation;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Essential
 class RaftMutationTest {
 
   private static final MutantCompiler COMPILER =
@@ -64,6 +66,7 @@ class RaftMutationTest {
 
   @ParameterizedTest
   @MethodSource("mutants")
+  @Large
   void whatOughtToCatchAMutantIsJudgedInEveryRun(Mutant mutant) {
     TreeSet<String> judged = new TreeSet<>();
     for (Guarantee guarantee : FirstSeeds.scenario(new RaftFamily()).guarantees()) {
@@ -77,7 +80,7 @@ class RaftMutationTest {
   }
 
   /** The mutants that die soon; all others take {@code ./synod prove raft --mutations}. */
-  @Integration
+  @Large
   @ParameterizedTest
   @CsvSource({
     "votes-twice, 2000",

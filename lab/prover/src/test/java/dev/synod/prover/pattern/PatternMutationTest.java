@@ -9,7 +9,7 @@ import dev.synod.prover.mutation.FirstSeeds;
 import dev.synod.prover.mutation.Mutant;
 import dev.synod.prover.mutation.MutantCompiler;
 import dev.synod.prover.mutation.MutantLibrary;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +25,7 @@ class PatternMutationTest {
   private static final List<String> PATTERNS = new Scenarios().patterns();
 
   /** Each of these guarantees holds for the original in as many seeds: see the campaigns. */
-  @Integration
+  @Large
   @ParameterizedTest
   @CsvSource({
     "lock, answers-before-the-flush, linearizable, one-holder, 400",

@@ -12,6 +12,7 @@ import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Scenario;
 import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultMix;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * The reference of simulated faults and checks is generated from the fault types and the scenarios.
  * To write the page after a change, run this test with {@code -Dsynod.write=true}.
  */
+@Large
 class ReferencePageTest {
 
   private static final Path PAGE = Path.of("../../docs/reference/simulation-checks.md");

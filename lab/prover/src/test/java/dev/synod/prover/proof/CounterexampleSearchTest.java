@@ -11,6 +11,7 @@ import dev.synod.prover.run.TinyScenario;
 import dev.synod.prover.run.TinyStore.Flaw;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +66,7 @@ class CounterexampleSearchTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "0, 9", "9, 0", "3, 4", "40, 23"})
+  @Large
   void theFaultThatIsToBlameRemains(int before, int after) {
     TinyScenario scenario = forgetful(before, after);
     Counterexample counterexample = shrunk(scenario);
@@ -85,6 +87,7 @@ class CounterexampleSearchTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "3, 4", "40, 23"})
+  @Large
   void theReplayShowsTheSameGuaranteeBroken(int before, int after) {
     TinyScenario scenario = forgetful(before, after);
     String keep = shrunk(scenario).replay().split(" --keep ", -1)[1];
@@ -191,6 +194,7 @@ class CounterexampleSearchTest {
 
   /** A crash does harm by chance: only if what it lost was not written anew before it was read. */
   @Test
+  @Large
   void whereAFaultIsLeftOutAndTheRunHoldsAnotherStreamOfChanceMayShowTheSame() {
     int under = 0;
     for (long seed = 1; seed <= 40; seed++) {

@@ -20,6 +20,7 @@ import dev.synod.prover.scenario.Scenario;
 import dev.synod.prover.scenario.SwarmScenario;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultMix;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -193,6 +194,7 @@ class FindingsTest {
   }
 
   @Test
+  @Large
   void aFaultThatCannotAffectTheProtocolIsSaidToBeIneffective() {
     FaultMix skew = FaultMix.parse("clock-skew=100");
     Scenario raft = new SwarmScenario(new RaftFamily(), 3, skew);
@@ -213,6 +215,7 @@ class FindingsTest {
   }
 
   @Test
+  @Large
   void recoveryIsUnknownUnlessAFailureTookEffect() {
     Fault late = new Fault.Pause(TinyScenario.HEAL_NANOS + 1, new NodeId(1), 1);
     Fault drift = new Fault.ClockDrift(new NodeId(0), 100);

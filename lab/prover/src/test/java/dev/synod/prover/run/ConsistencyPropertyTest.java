@@ -11,6 +11,7 @@ import dev.synod.core.history.Value;
 import dev.synod.protocols.partitioned.PartitionedFamily;
 import dev.synod.prover.scenario.SwarmScenario;
 import dev.synod.simulator.fault.FaultMix;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class ConsistencyPropertyTest {
   }
 
   @Test
+  @Large
   void hundredsOfThemTakeFewSteps() {
     Result result =
         Run.of(new SwarmScenario(new PartitionedFamily(), 5, FaultMix.all()).spec(1897));

@@ -10,6 +10,7 @@ import dev.synod.prover.workload.Workload;
 import dev.synod.simulator.Violation;
 import dev.synod.simulator.fault.Fault;
 import dev.synod.simulator.fault.FaultKind;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,7 @@ class RunTest {
   }
 
   @Test
+  @Large
   void aStoreThatIsRightKeepsItsPromisesInEverySeed() {
     for (long seed = 0; seed < 200; seed++) {
       Result result = Run.of(new TinyScenario(Flaw.NONE, any -> CRASH).spec(seed));
@@ -193,6 +195,7 @@ class RunTest {
   }
 
   @Test
+  @Large
   void equalTrialsGiveEqualResults() {
     TinyScenario scenario = new TinyScenario(Flaw.NONE, any -> CRASH);
     for (long seed = 0; seed < 20; seed++) {
@@ -206,6 +209,7 @@ class RunTest {
   }
 
   @Test
+  @Large
   void askingWhetherToStopChangesNothing() {
     TinyScenario scenario = new TinyScenario(Flaw.FORGETS_AT_CRASH, any -> CRASH);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 class VisibilitySamplesTest {
@@ -22,6 +23,7 @@ class VisibilitySamplesTest {
 
   /** Of an exponential delay with a mean of 10 ms, 99 % are over after 46 ms. */
   @Test
+  @Large
   void thePercentileOfADelayComesOutOfSingleReads() {
     Prng random = new Prng(7);
     VisibilitySamples samples = new VisibilitySamples();

@@ -12,7 +12,7 @@ import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.run.Run;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +60,7 @@ class FamiliesTest {
   @Scaled
   @ParameterizedTest
   @MethodSource("families")
+  @Large
   void itKeepsWhatItPromisesUnderEveryFault(Family family) {
     for (int nodes : List.of(3, 5)) {
       assertHolds(new SwarmScenario(family, nodes, FaultMix.all()), SEEDS);
@@ -78,7 +79,7 @@ class FamiliesTest {
   }
 
   /** The few seeds of the suite would draw only some of the variants. */
-  @Integration
+  @Large
   @ParameterizedTest
   @MethodSource("variants")
   void eachVariantKeepsWhatItPromises(String name, String option, String value) {
@@ -103,7 +104,7 @@ class FamiliesTest {
   }
 
   @Scaled
-  @Integration
+  @Large
   @Test
   void aPrimaryMayHaveItsLeaseOnOtherMachines() {
     Settings beside = new Settings(new TreeMap<>(Map.of("coordinators", "3")));
@@ -136,6 +137,7 @@ class FamiliesTest {
 
   @ParameterizedTest
   @MethodSource("families")
+  @Large
   void aSeedRunsTheSameWayAgain(Family family) {
     SwarmScenario scenario = new SwarmScenario(family, 5, FaultMix.all());
     for (long seed = 0; seed < 2; seed++) {

@@ -28,7 +28,7 @@ import dev.synod.simulator.fault.MilestoneFault;
 import dev.synod.simulator.network.DelayModel;
 import dev.synod.simulator.network.Network;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +63,7 @@ class PbftSimulationTest {
   @EnumSource(
       value = FaultKind.class,
       names = {"EQUIVOCATION", "FALSE_ANSWER"})
+  @Large
   void moreThanFLiarsBreakWhatIsPromised(FaultKind kind) {
     assertThat(breaks(twoLiars(FaultMix.parse(kind.label() + "=100")))).isTrue();
   }
@@ -86,7 +87,7 @@ class PbftSimulationTest {
         .limit(SEEDS);
   }
 
-  @Integration
+  @Large
   @Test
   void oneMemberThatLiesAtMilestonesBreaksNothing() {
     assertThat(lyingAtMilestones(new SwarmScenario(PBFT, 4, FaultMix.all()), 1))
@@ -94,7 +95,7 @@ class PbftSimulationTest {
         .allMatch(spec -> Run.of(spec).failure() == null);
   }
 
-  @Integration
+  @Large
   @Test
   void twoMembersThatLieAtMilestonesBreakWhatIsPromised() {
     Stream<RunSpec> runs = lyingAtMilestones(twoLiars(FaultMix.parse("equivocation=100")), 2);
@@ -102,7 +103,7 @@ class PbftSimulationTest {
   }
 
   /** Whoever signs for itself alone gains nothing by speaking for others. */
-  @Integration
+  @Large
   @Test
   void forgeryAloneBreaksNothing() {
     assertThat(breaks(twoLiars(FaultMix.parse("forgery=100")))).isFalse();

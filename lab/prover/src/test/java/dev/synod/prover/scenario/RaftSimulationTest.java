@@ -13,6 +13,7 @@ import dev.synod.simulator.fault.FaultKind;
 import dev.synod.simulator.fault.FaultMix;
 import dev.synod.testing.AnotherJvm;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class RaftSimulationTest {
   }
 
   @Test
+  @Large
   void raftHoldsUnderFaultsOfEveryKindWhateverTheNumberOfWorkers() {
     assertHeld(run(FIVE_NODES, SEEDS, 2), FIVE_NODES, SEEDS);
     assertThat(run(FIVE_NODES, FEW_SEEDS, 2)).isEqualTo(run(FIVE_NODES, FEW_SEEDS, 1));
@@ -71,6 +73,7 @@ class RaftSimulationTest {
   }
 
   @Test
+  @Large
   void aSeedRunsTheSameWayAgainAndNoTwoSeedsDo() {
     for (long seed = 0; seed < 5; seed++) {
       Result first = Run.of(FIVE_NODES.spec(seed));

@@ -11,6 +11,7 @@ import dev.synod.prover.run.RunSpec;
 import dev.synod.prover.workload.Workload;
 import dev.synod.prover.workload.WrittenValues;
 import dev.synod.simulator.fault.FaultMix;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,6 +38,7 @@ class SwarmScenarioTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"primary-standby", "leaderless", "multi-leader", "partitioned"})
+  @Large
   void replayNamesTheDrawnOptionsAndGivesTheSameRun(String protocol) {
     SwarmScenario scenario = usual(protocol);
     long[] varied =
@@ -92,6 +94,7 @@ class SwarmScenarioTest {
   }
 
   @Test
+  @Large
   void someRunsHaveThousandsOfOperations() {
     RunSpec busy =
         specs(usual("abd"), 2_000)

@@ -13,6 +13,7 @@ import dev.synod.core.protocol.SessionToken;
 import dev.synod.core.topology.Place;
 import dev.synod.prover.workload.ScriptedPort.Asked;
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -312,6 +313,7 @@ class ClientGroupTest {
   }
 
   @Test
+  @Large
   void thereAreNoMoreSessionsThanTimersForThem() {
     ScriptedPort port = new ScriptedPort(clients(new Workload.Arrival.Open(100_000), WRITES, 5));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class KeySkewTest {
 
   @ParameterizedTest
   @CsvSource({"1, 0", "2, 1", "10, 0", "10, 0.6", "100, 0.99", "100, 1.5", "1000, 1", "64, 3"})
+  @Large
   void keysAreDrawnAsOftenAsZipfsLawSays(int keys, double exponent) {
     KeySkew skew = KeySkew.zipf(keys, exponent);
     double[] shares = exact(keys, exponent);

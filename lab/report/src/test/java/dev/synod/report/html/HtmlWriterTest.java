@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.report.Dom;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class HtmlWriterTest {
   }
 
   @Test
+  @Large
   void textIsPreservedByEscaping() {
     for (long seed = 0; seed < 500; seed++) {
       Random random = new Random(seed);

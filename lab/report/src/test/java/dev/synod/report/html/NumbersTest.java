@@ -3,6 +3,7 @@ package dev.synod.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 class NumbersTest {
@@ -28,6 +29,7 @@ class NumbersTest {
   }
 
   @Test
+  @Large
   void differencesAreSigned() {
     assertThat(Numbers.difference(103, 100)).isEqualTo("+3.0%");
     assertThat(Numbers.difference(97, 100)).isEqualTo("−3.0%");

@@ -14,6 +14,7 @@ import dev.synod.report.Dom;
 import dev.synod.report.Report;
 import dev.synod.report.SampleEvidence;
 import dev.synod.report.html.HtmlWriter;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +38,7 @@ class CyclePictureTest {
   }
 
   @Test
+  @Large
   void everythingIsDrawnInsideAndNoBoxesOverlap() {
     for (long seed = 0; seed < 100; seed++) {
       Witness.OfCycle cycle = cycle(new Random(seed));

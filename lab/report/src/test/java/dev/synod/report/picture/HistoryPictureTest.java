@@ -13,6 +13,7 @@ import dev.synod.report.Dom;
 import dev.synod.report.SampleEvidence;
 import dev.synod.report.html.HtmlWriter;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,7 @@ class HistoryPictureTest {
   }
 
   @Test
+  @Large
   void everythingIsDrawnInside() {
     for (long seed = 0; seed < Cases.of(80, 300); seed++) {
       List<Call> calls = calls(new Random(seed));
@@ -69,6 +71,7 @@ class HistoryPictureTest {
   }
 
   @Test
+  @Large
   void longValuesAreTruncated() {
     Value value = Value.of("long ".repeat(100_000));
     Call call = new Call(0, new Operation.Write("x", value), new Outcome.Ok(Value.TRUE), 1, 2);

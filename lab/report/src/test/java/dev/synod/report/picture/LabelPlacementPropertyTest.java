@@ -2,6 +2,7 @@ package dev.synod.report.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,6 +13,7 @@ class LabelPlacementPropertyTest {
   private static final Box DRAWING = new Box(0, 0, 300, 300);
 
   @Test
+  @Large
   void labelsArePlacedIfAPositionIsFree() {
     for (long seed = 0; seed < 500; seed++) {
       Random random = new Random(seed);

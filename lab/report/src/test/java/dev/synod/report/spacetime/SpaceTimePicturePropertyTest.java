@@ -9,6 +9,7 @@ import dev.synod.report.html.HtmlWriter;
 import dev.synod.report.picture.Box;
 import dev.synod.report.picture.Layer;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.Random;
@@ -21,6 +22,7 @@ class SpaceTimePicturePropertyTest {
   private static final int RUNS = Cases.of(8, 25);
 
   @Test
+  @Large
   void aPictureOfLimitedSizeHoldsAllAndItsLabelsDoNotOverlap() {
     for (long seed = 0; seed < RUNS; seed++) {
       SpaceTimePicture picture = SpaceTimePicture.of("p", SampleRun.random(new Random(seed)));

@@ -9,6 +9,7 @@ import dev.synod.junit.trace.Event.Memory;
 import dev.synod.junit.trace.Event.Result;
 import dev.synod.junit.trace.Event.Target;
 import dev.synod.junit.trace.Trace;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -458,6 +459,7 @@ class ExplanationTest {
   }
 
   @Test
+  @Large
   void aFaultIsShownAlthoughAJobRunsLongAfterIt() {
     for (Fault kind : List.of(Fault.CALL_FAILURE, Fault.OUTAGE)) {
       lines.clear();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
@@ -90,6 +91,7 @@ class ClocksTest {
 
   @ParameterizedTest
   @MethodSource("timesOfDay")
+  @Large
   void theTimeOfDayIsVirtualOnlyInTheSimulation(LongSupplier millis) {
     Simulation.seeds(1)
         .explore(run -> {
@@ -166,6 +168,7 @@ class ClocksTest {
   }
 
   @Test
+  @Large
   void aLoopThatPollsTheClockEnds() {
     Simulation.seeds(1)
         .explore(run -> {

@@ -9,6 +9,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -169,6 +170,7 @@ class MemoryReportTest {
   }
 
   @Test
+  @Large
   void theSqlOfALibraryHasItsLineAndIdleWaitsAreLeftOut() {
     JdbcDataSource h2 = new JdbcDataSource();
     h2.setURL("jdbc:h2:mem:library-frames;DB_CLOSE_DELAY=-1");

@@ -3,6 +3,7 @@ package dev.synod.junit.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.Simulation;
+import dev.synod.testing.Large;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +88,7 @@ class RandomnessTest {
   }
 
   @Test
+  @Large
   void everySourceOfChanceDependsOnTheSeedAndNothingElse() {
     sources()
         .forEach((name, source) ->

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -38,6 +39,7 @@ class ReactiveSchedulersTest {
 
   @ParameterizedTest
   @MethodSource("schedulers")
+  @Large
   void aRaceOnASharedSchedulerIsFoundAndReplayed(Executor scheduler) {
     Simulation.Test race =
         run -> {
@@ -69,6 +71,7 @@ class ReactiveSchedulersTest {
 
   @ParameterizedTest
   @MethodSource("schedulers")
+  @Large
   void aCrashLeavesTheSchedulersOfOtherProcessesWorking(Executor scheduler) {
     Simulation.seeds(5)
         .withoutFaults(Fault.PAUSE, Fault.CRASH)

@@ -3,6 +3,7 @@ package dev.synod.junit.jvm;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.Simulation;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -75,6 +76,7 @@ class RealIoTest {
   }
 
   @Test
+  @Large
   void aRealKafkaProducerIsStoppedBeforeItTakesTheRecord() {
     // The server never answers, and closing the producer waits until its first request times out.
     Map<String, Object> settings =
@@ -96,6 +98,7 @@ class RealIoTest {
   }
 
   @Test
+  @Large
   void anAsynchronousHttpRequestIsAnError() throws URISyntaxException {
     URI uri =
         new URI("http", null, LOOPBACK.getHostAddress(), server.getLocalPort(), "/", null, null);

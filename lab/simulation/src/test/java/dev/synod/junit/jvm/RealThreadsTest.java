@@ -9,6 +9,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.server.Worker;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.time.StartTime;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,6 +56,7 @@ class RealThreadsTest {
 
   @ParameterizedTest
   @MethodSource("locks")
+  @Large
   void contentionWithARealThreadIsNeitherADeadlockNorAHang(List<Lock> locks)
       throws InterruptedException {
     AtomicBoolean done = new AtomicBoolean();
@@ -149,6 +151,7 @@ class RealThreadsTest {
 
   /** Some of the short waits time out just as the worker is about to unpark the waiting thread. */
   @Test
+  @Large
   void aLateWakeUpByTheThreadOfADatabaseConnectionIsNoError() {
     Worker worker = new Worker();
     try {

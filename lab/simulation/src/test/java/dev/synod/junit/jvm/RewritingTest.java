@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.Simulation;
+import dev.synod.testing.Large;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.management.ManagementFactory;
@@ -115,6 +116,7 @@ class RewritingTest {
 
   @Test
   @WithAgent
+  @Large
   void aClassThatCannotBeRewrittenIsAnErrorUnlessItIsIgnored() throws Exception {
     assertThat(failureOfProgram("=framework=dev.synod.junit.jvm"))
         .contains("the agent could not rewrite Huge", "Method too large")
@@ -143,6 +145,7 @@ class RewritingTest {
 
   @Test
   @WithAgent
+  @Large
   void aFrameworkDoesNotAffectTheScheduleButOtherCodeDoes() {
     ConcurrentReferenceHashMap<String, String> cache = new ConcurrentReferenceHashMap<>();
     ConcurrentLruCache<String, String> other = new ConcurrentLruCache<>(1, String::strip);
@@ -163,6 +166,7 @@ class RewritingTest {
 
   @Test
   @WithAgent
+  @Large
   void aSpyOfMockitoKeepsTheSimulatedMonitor() {
     Account account = Mockito.spy(new Account());
     Simulation.seeds(1)

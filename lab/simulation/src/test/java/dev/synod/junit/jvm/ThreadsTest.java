@@ -10,6 +10,7 @@ import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -170,6 +171,7 @@ class ThreadsTest {
 
   @ParameterizedTest
   @MethodSource("spins")
+  @Large
   void aSpinningThreadLetsOthersRunAndTimePass(Runnable spin) {
     Simulation.seeds(2)
         .explore(run -> {
@@ -187,6 +189,7 @@ class ThreadsTest {
   }
 
   @Test
+  @Large
   void aLongComputationIsNotReportedAsEndless() {
     Coverage coverage =
         Simulation.seeds(1)
@@ -256,6 +259,7 @@ class ThreadsTest {
   }
 
   @Test
+  @Large
   void equalSeedsGiveEqualRuns() {
     List<List<String>> orders = List.of(new ArrayList<>(), new ArrayList<>());
     for (List<String> order : orders) {

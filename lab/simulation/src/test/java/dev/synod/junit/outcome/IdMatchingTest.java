@@ -4,6 +4,7 @@ import static dev.synod.junit.outcome.Sketch.compare;
 import static dev.synod.junit.outcome.Sketch.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -158,6 +159,7 @@ class IdMatchingTest {
   }
 
   @Test
+  @Large
   void theSearchBacktracksAndSaysWhenItGivesUp() {
     assertThat(compare(rings(2, 5, 3), rings(1, 3, 5))).isEmpty();
     assertThat(compare(rings(1, 3, 3), rings(1, 6)))

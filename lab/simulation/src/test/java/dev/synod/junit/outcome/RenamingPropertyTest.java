@@ -4,6 +4,7 @@ import static dev.synod.junit.outcome.Sketch.START;
 import static dev.synod.junit.outcome.Sketch.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** One seed decides what happens in a shop, and another decides the generated values. */
+@Large
 class RenamingPropertyTest {
 
   private static final int SEEDS = 24;

@@ -23,6 +23,7 @@ import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Synod's patterns on its real database stores, through {@code run.jdbc}. */
+@Large
 class DatabaseStoresTest {
 
   private static final Simulation SOME = Simulation.seeds(5);

@@ -13,6 +13,7 @@ import dev.synod.junit.patterns.Fakes.Counter;
 import dev.synod.junit.patterns.Fakes.Rows;
 import dev.synod.junit.patterns.Fakes.Stock;
 import dev.synod.junit.patterns.Fakes.Table;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,6 +35,7 @@ class HandWrittenPatternsTest {
   }
 
   @Test
+  @Large
   void insertingTheKeyCreatesOneOrder() {
     Simulation.seeds(100).run(run -> order(run, true));
   }
@@ -98,6 +100,7 @@ class HandWrittenPatternsTest {
   }
 
   @Test
+  @Large
   void leaseEndsDuringAPause() {
     assertFound(run -> increment(run, RELIABLE)).contains("lost update", "pauses for");
   }

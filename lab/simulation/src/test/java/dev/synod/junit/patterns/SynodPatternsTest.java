@@ -30,6 +30,7 @@ import dev.synod.patterns.schedule.Schedule;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 /** Synod's patterns, created as their guides show, on the run's stores. */
 @Scaled
 @Tag("agent-too")
+@Large
 class SynodPatternsTest {
 
   private static final Simulation FEW = Simulation.seeds(10);

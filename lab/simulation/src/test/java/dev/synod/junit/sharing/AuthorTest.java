@@ -3,6 +3,7 @@ package dev.synod.junit.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.escape.OwnCode;
+import dev.synod.testing.Large;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class AuthorTest {
 
   @Test

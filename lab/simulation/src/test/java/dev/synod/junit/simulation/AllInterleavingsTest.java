@@ -9,6 +9,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.Gap;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -80,6 +81,7 @@ class AllInterleavingsTest {
   }
 
   @Test
+  @Large
   void theResultSaysWhyNotAllOrdersWereTried() {
     assertIncomplete("more than about 85 runs", run -> order(run, Duration.ZERO, 2, 2, 2));
     assertIncomplete("sleeps", run -> order(run, Duration.ofSeconds(1), 2, 2));
@@ -124,6 +126,7 @@ class AllInterleavingsTest {
   }
 
   @Test
+  @Large
   void anOrderThatTheSeedsMissIsFoundAndReplayed() {
     Simulation.Test test =
         run -> assertThat(order(run, Duration.ZERO, 4, 4)).isNotEqualTo("babababa");

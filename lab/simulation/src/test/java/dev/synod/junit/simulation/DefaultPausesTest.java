@@ -7,6 +7,7 @@ import dev.synod.junit.Network;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class DefaultPausesTest {
   }
 
   @Test
+  @Large
   void aTestThatConfiguresFaultsIsPaused() {
     for (Simulation simulation :
         List.of(
@@ -47,6 +49,7 @@ class DefaultPausesTest {
   }
 
   @Test
+  @Large
   void theLimitAndTheKindsOfFaultsAreIndependent() {
     Simulation none = SEEDS.withFaultLimit(0).withFaults(Fault.PAUSE);
     assertThat(none.explore(DefaultPausesTest::callsOverlap).faults()).isEmpty();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.testing.Large;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,6 +155,7 @@ class EscapeTest {
   }
 
   @Test
+  @Large
   void aLockOfTheJdkThatIsHeldOverARemoteCallIsReportedWithTheWaitingCode() {
     String refusal =
         refusal(run -> {

@@ -10,6 +10,7 @@ import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,7 @@ class ProcessTest {
   }
 
   @Test
+  @Large
   void crashesAreDrawnByDefaultAndAFailureIsShrunkToTheOneThatMatters() {
     assertThatThrownBy(
             () -> Simulation.seeds(200).withFaultLimit(9).run(run -> moveMoney(run, false)))
@@ -108,6 +110,7 @@ class ProcessTest {
   }
 
   @Test
+  @Large
   void aRaceThatAPauseExposedIsReportedWithoutThePause() {
     Simulation.Test race =
         run -> {

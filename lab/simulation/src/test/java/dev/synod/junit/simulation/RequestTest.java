@@ -9,6 +9,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,6 +69,7 @@ class RequestTest {
   }
 
   @Test
+  @Large
   void faultsReachTheCommitOfALongRequestAndThePassNamesThoseThatDidNotOccur() {
     assertThat(Simulation.seeds(20).explore(RequestTest::longTransaction).faults())
         .containsKeys(Fault.COMMIT_FAILURE, Fault.COMMIT_RESPONSE_LOSS);

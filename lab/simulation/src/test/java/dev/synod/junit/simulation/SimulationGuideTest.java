@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -25,6 +26,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * Each block of Java in the guide is a file of a project. JUnit runs its tests, and they fail with
  * the text that follows them in the guide; without such a text they pass.
  */
+@Large
 class SimulationGuideTest {
 
   private static final String PLAIN_JAVA = "docs/testing/simulated-tests.md";

@@ -13,6 +13,7 @@ import dev.synod.junit.HistoryRecorder;
 import dev.synod.junit.Network;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ class SimulationTest {
   }
 
   @Test
+  @Large
   void aSeedIsReplayedByItsNumberAndByTheProperty() {
     Simulation.Test test = run -> count(run, false);
     String failure = failure(SOME, test);
@@ -169,6 +171,7 @@ class SimulationTest {
   }
 
   @Test
+  @Large
   void aRunThatNeverEndsFailsAtALimit() {
     for (Duration pause : List.of(Duration.ZERO, Duration.ofHours(2))) {
       String failure =

@@ -8,6 +8,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -159,6 +160,7 @@ class SingleChangesTest {
   }
 
   @Test
+  @Large
   void aPreemptionThatTheSeedsMissIsFoundAndReplayed() {
     String rare = "b".repeat(STEPS - 1) + "a".repeat(STEPS) + "b";
     assertFoundAndReplayed(

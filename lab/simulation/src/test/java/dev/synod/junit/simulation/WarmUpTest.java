@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.Map;
@@ -52,6 +53,7 @@ class WarmUpTest {
 
   @Test
   @WithAgent
+  @Large
   void theErrorNamesALibraryWhoseStateChangesEachRun() {
     Map<String, Integer> cache =
         Caffeine.newBuilder()

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.jvm.WithAgent;
+import dev.synod.testing.Large;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.text.DateFormat;
@@ -234,6 +235,7 @@ class SharedObjectsTest {
     "mac, Mac in Service.mac",
     "cipher, Cipher in Service.cipher"
   })
+  @Large
   void aRaceNamesTheObjectAndBothCalls(String kind, String object) {
     String call = "(ann|bob) calls \\w+ \\(SharedObjectsTest.java:\\d+\\)";
     assertThatThrownBy(() -> SEEDS.explore(faulty(kind)))
@@ -253,6 +255,7 @@ class SharedObjectsTest {
         "String.join",
         "Collections.addAll"
       })
+  @Large
   void passingASharedCollectionToTheJdkUsesIt(String method) {
     Simulation.Test test =
         run -> {
@@ -303,6 +306,7 @@ class SharedObjectsTest {
         "own index",
         "confined"
       })
+  @Large
   void correctSharingPasses(String kind) {
     Simulation.Test test =
         run -> {

@@ -11,6 +11,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,6 +152,7 @@ class ThreadLocalsTest {
   }
 
   @Test
+  @Large
   void aRemovalOutsideOfFinallyIsSkippedByAFault() {
     assertThat(SEEDS.withFaults().explore(test(Shop::visitAndClear)).caveats()).isEmpty();
     assertThatThrownBy(() -> SEEDS.explore(test(Shop::visitAndClear)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class MixTest {
   }
 
   @Test
+  @Large
   void whatIsPrintedIsReadAsTheSame() {
     for (long seed = 0; seed < 500; seed++) {
       Prng random = new Prng(seed);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.simulator.random.Prng;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ class ShrinkerPropertyTest {
   }
 
   @Test
+  @Large
   void theResultIsMinimalAndWithOneCauseItIsTheCause() {
     for (long seed = 0; seed < Cases.of(150, 500); seed++) {
       Prng random = new Prng(seed);

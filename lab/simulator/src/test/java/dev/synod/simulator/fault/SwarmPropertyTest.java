@@ -7,6 +7,7 @@ import dev.synod.core.protocol.Deployment;
 import dev.synod.core.protocol.NodeId;
 import dev.synod.simulator.fault.MilestoneFault.Trigger;
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -41,6 +42,7 @@ class SwarmPropertyTest {
   }
 
   @Test
+  @Large
   void aSeedHasASubsetOfTheKindsAndEachKindAboutItsShareOfSeeds() {
     Map<FaultKind, Integer> seeds = new EnumMap<>(FaultKind.class);
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -84,6 +86,7 @@ class SwarmPropertyTest {
   }
 
   @Test
+  @Large
   void faultsBeginBeforeAllHeals() {
     for (long seed = 0; seed < SEEDS; seed++) {
       FaultSchedule schedule = draw(seed, FaultMix.all());
@@ -127,6 +130,7 @@ class SwarmPropertyTest {
   }
 
   @Test
+  @Large
   void clocksDriftWithinTheirBoundFromTheStartAndAgainLater() {
     FaultMix mix = FaultMix.parse("clock-drift=100");
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -208,6 +212,7 @@ class SwarmPropertyTest {
   }
 
   @Test
+  @Large
   void clustersOfAnySizeAreDrawnFor() {
     for (int nodes = 1; nodes <= 9; nodes++) {
       for (long seed = 0; seed < 100; seed++) {
@@ -217,6 +222,7 @@ class SwarmPropertyTest {
   }
 
   @Test
+  @Large
   void everyFaultIsDescribedInALine() {
     for (long seed = 0; seed < 100; seed++) {
       assertThat(draw(seed, FaultMix.all()).faults())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.core.topology.Delay;
 import dev.synod.simulator.random.Prng;
+import dev.synod.testing.Large;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,7 @@ class DelayTablePropertyTest {
   }
 
   @Test
+  @Large
   void randomProbabilitiesAgreeToo() {
     Prng random = new Prng(1);
     for (Delay delay : DELAYS) {
@@ -67,6 +69,7 @@ class DelayTablePropertyTest {
 
   /** Drawing is what it is for: the sample's percentiles are those of the distribution. */
   @Test
+  @Large
   void percentilesOfDrawsAreThoseOfTheDistribution() {
     Delay delay = Delay.ofRoundTrip(0.2, 0.6, 3);
     DelayTable table = new DelayTable(delay);

@@ -3,12 +3,14 @@ package dev.synod.simulator.threads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@Large
 class ThreadsReplaySimulationTest {
 
   private static final int SEEDS = 2;

@@ -11,6 +11,7 @@ import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.placement.Rendezvous;
 import dev.synod.partitioning.quality.ReplicaSets;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -46,6 +47,7 @@ class AssignmentPropertyTest {
   }
 
   @Test
+  @Large
   void inOneZoneEveryMemberHoldsItsShareToWithinOneAndOnlyThatMoves() {
     for (int seed = 0; seed < Cases.of(75, 300); seed++) {
       Draws draws = new Draws(seed);
@@ -73,6 +75,7 @@ class AssignmentPropertyTest {
   }
 
   @Test
+  @Large
   void inAnyClusterReplicasAreSpreadOutAndPrimariesEven() {
     for (int seed = 0; seed < Cases.of(75, 300); seed++) {
       Draws draws = new Draws(seed);
@@ -88,6 +91,7 @@ class AssignmentPropertyTest {
   }
 
   @Test
+  @Large
   void sixteenThousandSlotsInThreeZones() {
     Cluster cluster = Cluster.of(12, 3);
     Assignment before = EvenAssignment.of(cluster, 16_384, 3);
@@ -197,6 +201,7 @@ class AssignmentPropertyTest {
   }
 
   @Test
+  @Large
   void copysetsAreSpreadOutAndUsedEvenly() {
     Cluster cluster = Cluster.of(30, 3);
     Assignment assignment = Copysets.assignment(cluster, 1_000, 3, 4, 1);

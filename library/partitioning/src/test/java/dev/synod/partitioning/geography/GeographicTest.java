@@ -13,6 +13,7 @@ import dev.synod.partitioning.cluster.Member;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.key.HashPartitioner;
 import dev.synod.partitioning.key.RedisSlots;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +52,7 @@ class GeographicTest {
   }
 
   @Test
+  @Large
   void noReplicaIsEverOutsideOfTheRegionsThatAreAllowed() {
     Geographic world = world();
     for (int seed = 0; seed < 20_000; seed++) {

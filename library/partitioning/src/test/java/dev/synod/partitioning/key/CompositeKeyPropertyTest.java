@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -56,6 +57,7 @@ class CompositeKeyPropertyTest {
   }
 
   @Test
+  @Large
   void anyBytesAreReadOrRefused() {
     int refused = 0;
     for (int seed = 0; seed < CASES; seed++) {
@@ -90,6 +92,7 @@ class CompositeKeyPropertyTest {
   }
 
   @Test
+  @Large
   void partitionsByHashAreEven() {
     HashPartitioner partitioner = new HashPartitioner(100, 3);
     int[] counts = new int[100];

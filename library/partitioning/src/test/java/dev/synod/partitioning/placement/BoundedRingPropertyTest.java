@@ -8,6 +8,7 @@ import dev.synod.partitioning.cluster.Clusters;
 import dev.synod.partitioning.cluster.Member;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ class BoundedRingPropertyTest {
   }
 
   @Test
+  @Large
   void noMemberIsEverAboveItsBoundWhateverComesAndGoes() {
     for (int seed = 0; seed < Cases.of(75, 300); seed++) {
       Draws draws = new Draws(seed);
@@ -122,6 +124,7 @@ class BoundedRingPropertyTest {
    * The paper's theorem: about 1/ε² moves for each change of a key, whatever the number of keys.
    */
   @Test
+  @Large
   void aKeyThatComesMovesFewOthers() {
     double epsilon = 0.25;
     BoundedRing bounded = new BoundedRing(Cluster.of(20), 64, epsilon, 3);

@@ -9,12 +9,13 @@ import dev.synod.partitioning.cluster.Member;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.quality.Locations;
 import dev.synod.partitioning.quality.Movement;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.function.Function;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 
 /** A million keys, and one member more or less. */
+@Large
 class PlacementMovementTest {
 
   private static final int KEYS = 1_000_000;
@@ -65,13 +66,11 @@ class PlacementMovementTest {
   }
 
   @Test
-  @Integration
   void jumpMovesFarMoreWhenAnotherThanTheLastGoes() {
     assertThat(fromHundredWithout("node-42", Jump::new).ratio()).isGreaterThan(10);
   }
 
   @Test
-  @Integration
   void aRingOfManyVirtualNodesMovesTheMinimum() {
     Function<Cluster, Placement> ring = cluster -> new Ring(cluster, 16_384, SEED);
     Movement added = fromTenToEleven(ring);
@@ -83,7 +82,6 @@ class PlacementMovementTest {
 
   /** What moves is the newcomer's share, whose deviation is 1/√128 = 9 % of itself. */
   @Test
-  @Integration
   void aRingOf128VirtualNodesMovesWhatTheNewcomerHappensToGet() {
     Function<Cluster, Placement> ring = cluster -> new Ring(cluster, 128, SEED);
     Movement added = fromTenToEleven(ring);
@@ -96,7 +94,6 @@ class PlacementMovementTest {
 
   /** Section 3.4 promises few changes, not the fewest; figure 12 shows fewer in larger tables. */
   @Test
-  @Integration
   void maglevMovesALittleMoreThanTheMinimumAndLessInALargerTable() {
     Function<Cluster, Placement> small = cluster -> new Maglev(cluster, 65_537, SEED);
     Function<Cluster, Placement> large = cluster -> new Maglev(cluster, 655_373, SEED);

@@ -10,6 +10,7 @@ import dev.synod.partitioning.hash.Bits;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.hash.XxHash64;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,6 +45,7 @@ class PlacementPropertyTest {
   }
 
   @Test
+  @Large
   void replicasAreDistinctSpreadOutAndBeginWithThePrimary() {
     for (int seed = 0; seed < CASES; seed++) {
       Draws draws = new Draws(seed);
@@ -65,6 +67,7 @@ class PlacementPropertyTest {
   }
 
   @Test
+  @Large
   void theOrderOfMembersDoesNotMatter() {
     for (int seed = 0; seed < CASES; seed++) {
       Draws draws = new Draws(seed);
@@ -113,6 +116,7 @@ class PlacementPropertyTest {
   // ---- beside plain ones
 
   @Test
+  @Large
   void theRingIsTheOneInATreeMap() {
     for (int seed = 0; seed < CASES; seed++) {
       Draws draws = new Draws(seed);
@@ -259,6 +263,7 @@ class PlacementPropertyTest {
   // ---- weights
 
   @Test
+  @Large
   void everyMemberGetsItsShareByWeight() {
     Cluster cluster = Cluster.of(1);
     for (int index = 1; index < 8; index++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.cluster.Member;
+import dev.synod.testing.Large;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ class PlacementTest {
 
   @ParameterizedTest
   @MethodSource("schemes")
+  @Large
   void usersWithConsecutiveNumbersAreOnAllMembers(Placement scheme) {
     Map<Member, Integer> numbers = new HashMap<>();
     Map<Member, Integer> names = new HashMap<>();

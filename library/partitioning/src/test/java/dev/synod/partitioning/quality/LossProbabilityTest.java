@@ -8,7 +8,7 @@ import dev.synod.partitioning.assignment.Copysets;
 import dev.synod.partitioning.cluster.Cluster;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.quality.LossProbability.Basis;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +59,7 @@ class LossProbabilityTest {
   }
 
   @Test
+  @Large
   void whatIsCountedIsWhatBruteForceCounts() {
     for (int seed = 0; seed < 3_000; seed++) {
       Draws draws = new Draws(seed);
@@ -77,6 +78,7 @@ class LossProbabilityTest {
 
   /** Sets that do not meet, once by the polynomial and once one by one. */
   @Test
+  @Large
   void setsThatDoNotMeetAreCountedWithoutLookingAtEachCase() {
     List<int[]> sets = new ArrayList<>();
     for (int first = 0; first < 18; first += 3) {
@@ -98,6 +100,7 @@ class LossProbabilityTest {
   }
 
   @Test
+  @Large
   void whatIsSampledIsWithinItsError() {
     Cluster cluster = Cluster.of(24);
     for (int seed = 0; seed < 3; seed++) {
@@ -156,7 +159,7 @@ class LossProbabilityTest {
   }
 
   @Test
-  @Integration
+  @Large
   void theCopysetsThatAreMadeAreAsSafeAsPublished() {
     ReplicaSets sets = ReplicaSets.of(5_000, Copysets.sets(Cluster.of(5_000), 3, 10, 1));
     LossProbability probability = sets.lossWith(50, 1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.partitioning.key.Key;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class RangeLoadTest {
   private static final Ranges FOUR = Ranges.cutAt(List.of(key("b", 0), key("c", 0), key("d", 0)));
 
   @Test
+  @Large
   void aHotRangeIsSplitWhereItsLoadIsHalved() {
     RangeLoad load = new RangeLoad(FOUR, 1024, 1);
     Draws draws = new Draws(2);

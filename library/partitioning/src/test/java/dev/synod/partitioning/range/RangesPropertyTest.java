@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -104,6 +105,7 @@ class RangesPropertyTest {
   }
 
   @Test
+  @Large
   void measuredRangesBearAboutTheSame() {
     for (int seed = 0; seed < Cases.of(40, 200); seed++) {
       Draws draws = new Draws(seed);

@@ -15,6 +15,7 @@ import dev.synod.partitioning.rebalancing.RebalancingPlan.Copy;
 import dev.synod.partitioning.rebalancing.RebalancingPlan.Release;
 import dev.synod.partitioning.rebalancing.RebalancingPlan.Stage;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,6 +135,7 @@ class RebalancingPlanPropertyTest {
   }
 
   @Test
+  @Large
   void noPartitionIsEverBelowItsReplicationFactor() {
     for (int seed = 0; seed < Cases.of(75, 300); seed++) {
       Draws draws = new Draws(seed);
@@ -158,6 +160,7 @@ class RebalancingPlanPropertyTest {
   }
 
   @Test
+  @Large
   void afterALossThePartitionsThatLackReplicasComeFirst() {
     for (int seed = 0; seed < Cases.of(75, 300); seed++) {
       Draws draws = new Draws(seed);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -47,6 +48,7 @@ class KeyLinesFuzzTest {
   }
 
   @Test
+  @Large
   void whatIsNoKeyIsToldWithItsLine() {
     assertThatThrownBy(() -> read(""))
         .hasMessage("keys.txt: found no keys, expected one key per line");
@@ -76,6 +78,7 @@ class KeyLinesFuzzTest {
 
   /** Beside a plain reader, on any bytes. */
   @Test
+  @Large
   void anyBytesAreReadAsAPlainReaderReadsThem() throws Exception {
     byte[] alphabet = {'\n', '\n', '\r', 'a', 'b', 0, (byte) 0xFF, (byte) 0xEF, (byte) 0xC3};
     for (int seed = 0; seed < Cases.of(4_000, 20_000); seed++) {
@@ -117,6 +120,7 @@ class KeyLinesFuzzTest {
   }
 
   @Test
+  @Large
   void manyKeysInPiecesOfAnySize() throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (int key = 0; key < 100_000; key++) {

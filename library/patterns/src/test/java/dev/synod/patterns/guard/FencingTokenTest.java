@@ -3,6 +3,7 @@ package dev.synod.patterns.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,7 @@ class FencingTokenTest {
   }
 
   @Test
+  @Large
   void anythingElseIsOneClearError() {
     SplittableRandom random = new SplittableRandom(11);
     for (int i = 0; i < 20_000; i++) {

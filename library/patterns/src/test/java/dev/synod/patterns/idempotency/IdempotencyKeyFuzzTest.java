@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,6 +32,7 @@ class IdempotencyKeyFuzzTest {
       Pattern.compile(" *" + STRING + "(?:; *[a-z*][a-z0-9_.*-]*(?:=" + ITEM + ")?)* *");
 
   @Test
+  @Large
   void whatTheGrammarAllowsIsReadAndNothingElse() {
     int read = 0;
     for (int seed = 0; seed < RUNS; seed++) {

@@ -11,6 +11,7 @@ import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.MemoryStore;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Clients that repeat two requests, over a network that loses and is slow beyond leases. */
+@Large
 class IdempotencyPropertyTest {
 
   private static final int RUNS = 400;

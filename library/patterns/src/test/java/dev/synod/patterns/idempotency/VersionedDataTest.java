@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.store.Bytes;
+import dev.synod.testing.Large;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -133,6 +134,7 @@ class VersionedDataTest {
   }
 
   @Test
+  @Large
   void rearrangingListsGivesTheSameResultAsInTheNewVersion() {
     List<New> lines = List.of(A, B, new New(3, 0), new New(4, 40));
     List<Old> views = lines.stream().map(line -> new Old(line.id())).toList();

@@ -7,6 +7,7 @@ import dev.synod.patterns.guard.FenceState;
 import dev.synod.patterns.guard.StaleTokenException;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * never do two hold it in time, and a guarded resource is never written by one of before.
  */
 @Scaled
+@Large
 class DistributedLockPropertyTest {
 
   private static final int SEEDS = Cases.of(75, 300);

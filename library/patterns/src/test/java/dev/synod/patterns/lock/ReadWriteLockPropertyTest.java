@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.conformance.FaultyStore.Fault;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Processes that read and write, crash, and are paused beyond their leases, with lost messages. */
 @Scaled
+@Large
 class ReadWriteLockPropertyTest {
 
   private static final int SEEDS = Cases.of(75, 300);

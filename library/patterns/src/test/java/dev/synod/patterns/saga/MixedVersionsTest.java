@@ -10,6 +10,7 @@ import dev.synod.patterns.saga.Orders.Payment;
 import dev.synod.patterns.saga.SagaOutcome.Compensated;
 import dev.synod.patterns.saga.SagaOutcome.Completed;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.testing.Large;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,6 +108,7 @@ class MixedVersionsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Large
   void aChangeThatWouldLoseAComponentIsLeftToAnInstanceThatKnowsIt(Place at) {
     orders.threads.run(() -> {
       Saga<NewCart> newer =

@@ -14,6 +14,7 @@ import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +135,7 @@ class SagaRecoveryTest {
   }
 
   @Test
+  @Large
   void manyThatHaveEndedHideNone() {
     shop.host.run(() -> {
       for (int number = 0; number <= Limits.STANDARD.rows(); number++) {
@@ -212,6 +214,7 @@ class SagaRecoveryTest {
   }
 
   @Test
+  @Large
   void sagasOfUnknownStepsAreToldOnceADay() {
     Saga<Order> earlier = Saga.of("checkout", Order.class).then("other", (order, key) -> order);
     List<TransactionEvent> told = new ArrayList<>();

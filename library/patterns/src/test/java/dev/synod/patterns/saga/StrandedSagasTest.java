@@ -10,6 +10,7 @@ import dev.synod.patterns.saga.Orders.Order;
 import dev.synod.patterns.saga.Orders.Payment;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.OrderedScan;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +129,7 @@ class StrandedSagasTest {
   }
 
   @Test
+  @Large
   void aHealthyInstanceReadsAboutOnePageAMinuteAndWritesNothing() {
     orders.threads.run(() -> {
       waiting(1_100);

@@ -7,6 +7,7 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskHandler;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Restarts, two definitions, slow calls and lost responses, at random. */
 @Scaled
+@Large
 class RecurringTasksPropertyTest {
   private static final long END = 400;
 

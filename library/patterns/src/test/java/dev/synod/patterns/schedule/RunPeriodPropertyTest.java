@@ -12,6 +12,7 @@ import dev.synod.patterns.task.StoredPayload;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +98,7 @@ class RunPeriodPropertyTest {
   }
 
   @Test
+  @Large
   void thePeriodsHaveNoGapAndNoOverlapWhateverIsSkippedChangedOrRunManually() {
     for (int seed = 0; seed < Cases.of(12, 900); seed++) {
       Runs runs = new Runs(seed);

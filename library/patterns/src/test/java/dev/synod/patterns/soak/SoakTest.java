@@ -10,7 +10,7 @@ import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -65,7 +65,7 @@ class SoakTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aStoreInMemoryPasses() throws Exception {
     assertThat(new Soak(memory()).run(SHORT)).contains("tenures checked").contains("heap");
   }

@@ -10,6 +10,7 @@ import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.QueueWorld.Mail;
 import dev.synod.patterns.task.TaskProblem.Kind;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -98,6 +99,7 @@ class CrashingTaskTest {
   }
 
   @Test
+  @Large
   void aLongTaskSurvivesManyTasksThatCrash() {
     world.host.run(() -> {
       addTasks("mail", "poison", 10, 1);

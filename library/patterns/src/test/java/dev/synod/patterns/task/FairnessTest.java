@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.task.QueueWorld.Mail;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +93,7 @@ class FairnessTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 100})
+  @Large
   void noPeriodHasMoreStartsInAllProcessesThanTheRateLimit(int perSecond) {
     world.host.run(() -> {
       List<Long> starts = new ArrayList<>();

@@ -7,6 +7,7 @@ import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import dev.synod.patterns.task.QueueWorld.Mail;
+import dev.synod.testing.Large;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -45,6 +46,7 @@ class HandlerThreadsTest {
   }
 
   @Test
+  @Large
   void neitherDoTheyAfterABurstOfFastTasks() throws Exception {
     computeAfter(500);
   }
@@ -105,6 +107,7 @@ class HandlerThreadsTest {
   }
 
   @Test
+  @Large
   void afterAHandlerHasHungOnASocketTheTimeoutEndsTheNextRead() throws Exception {
     BlockingQueue<String> ended = new LinkedBlockingQueue<>();
     CountDownLatch busy = new CountDownLatch(1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.call.Calls;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
@@ -38,6 +38,7 @@ import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClientException;
 
+@Large
 class CallAutoConfigurationTest {
 
   @Test
@@ -123,7 +124,6 @@ class CallAutoConfigurationTest {
   }
 
   @Test
-  @Integration
   void aDatabaseFailureIsRecognizedUnderSeveralWrappers() {
     Applications.bare()
         .withPropertyValues("synod.calls.db.max-attempts=2", "synod.calls.db.wait-duration=0s")
@@ -150,7 +150,6 @@ class CallAutoConfigurationTest {
   }
 
   @Test
-  @Integration
   void aServiceIsFoundByAnySettingAndByItsRelaxedName() {
     Applications.bare()
         .withPropertyValues("synod.calls.oldbank.inOwnThreads=true")
@@ -195,7 +194,6 @@ class CallAutoConfigurationTest {
   }
 
   @Test
-  @Integration
   void attemptsRunInTheCallingThreadUnlessTheSettingsSayOtherwise() {
     Applications.bare()
         .withPropertyValues(
@@ -211,7 +209,6 @@ class CallAutoConfigurationTest {
   }
 
   @Test
-  @Integration
   void aServiceWithoutSettingsIsRefusedWithTheNamesOfTheOthers() {
     Applications.bare()
         .withPropertyValues("synod.calls.stock.deadline=2s", "synod.calls.bank.deadline=2s")

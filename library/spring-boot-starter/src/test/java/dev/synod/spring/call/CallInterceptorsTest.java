@@ -12,6 +12,7 @@ import dev.synod.patterns.call.Calls;
 import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.call.HttpCalls;
 import dev.synod.spring.call.CallFailedException.Reason;
+import dev.synod.testing.Large;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -172,6 +173,7 @@ class CallInterceptorsTest {
     "own-failures,       504,       1, TIMED_OUT",
     "own-failures,       passed-on, 1, FAILED"
   })
+  @Large
   void eachFailureIsRetriedInOneLayer(String retryOn, String kind, int requests, Reason reason) {
     RestClient bank = bank("retry-on=" + retryOn);
 
@@ -241,6 +243,7 @@ class CallInterceptorsTest {
   @CsvSource(
       delimiter = '|',
       value = {"100 | 1", "Fri, 01 Jan 2100 00:00:00 GMT | 1", "soon | 3", "-5 | 3"})
+  @Large
   void noRetryIsMadeIfRetryAfterIsBeyondTheDeadline(String delay, int requests) {
     RestClient bank = bank();
 
@@ -317,6 +320,7 @@ class CallInterceptorsTest {
   /** The server stops within the body. On a slow machine, an attempt may end before it connects. */
   @ParameterizedTest
   @MethodSource("factories")
+  @Large
   void aTimeoutEndsABlockedReadOfAPlatformThreadAndClosesTheConnection(
       ClientHttpRequestFactory factory) throws Exception {
     bank("timeout-duration=200ms", "max-attempts=1");
@@ -349,6 +353,7 @@ class CallInterceptorsTest {
   }
 
   @Test
+  @Large
   void mistakesAreNamed() {
     bank("endpoints.charge.max-attempts=1");
 

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.synod.patterns.call.Calls;
 import dev.synod.patterns.call.Deadlines;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,7 +39,7 @@ import org.springframework.web.client.RestOperations;
 
 /** Apache HttpClient 5 against a server that counts the requests that it receives. */
 @ExtendWith(OutputCaptureExtension.class)
-@Integration
+@Large
 class ClientRetriesTest {
 
   private static final AtomicInteger RECEIVED = new AtomicInteger();

@@ -49,6 +49,8 @@ import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
@@ -86,6 +88,8 @@ import org.springframework.web.client.RestClientException;
  */
 @Scaled
 @Timeout(300)
+@Large
+@Essential
 class PaymentPropertyTest {
 
   private static final Duration LEASE = Duration.ofMillis(100);

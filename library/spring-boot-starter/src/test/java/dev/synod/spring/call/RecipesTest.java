@@ -29,6 +29,8 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;
@@ -52,6 +54,8 @@ import org.springframework.web.client.RestClient;
 @Timeout(120)
 @ParameterizedClass
 @EnumSource(Dialect.class)
+@Large
+@Essential
 class RecipesTest {
 
   record Item(String id, long cents) {}

@@ -7,6 +7,7 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import dev.synod.testing.RequiresTool;
 import java.io.File;
@@ -45,6 +46,7 @@ import org.springframework.util.FileSystemUtils;
 @Integration
 @RequiresTool("git")
 @Timeout(300)
+@Essential
 class ReleasedInstanceTest {
 
   private static final String COMMIT = "edf431041";

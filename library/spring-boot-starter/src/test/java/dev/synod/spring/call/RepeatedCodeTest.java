@@ -14,6 +14,7 @@ import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -75,6 +76,7 @@ class RepeatedCodeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Large
   void aCallPolicyRetriesATransaction(boolean strict) throws Exception {
     Scope mode = strict ? StrictMode.enable() : Scope.NONE;
     try (mode;
@@ -137,6 +139,7 @@ class RepeatedCodeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Large
   void aHedgeOvertakesAnAttemptThatHasCharged(boolean strict) throws Exception {
     Scope mode = strict ? StrictMode.enable() : Scope.NONE;
     try (mode;
@@ -163,6 +166,7 @@ class RepeatedCodeTest {
 
   @ParameterizedTest
   @CsvSource({"false, guard", "true, guard", "false, ''", "true, ''", "true, key"})
+  @Large
   void aTransactionRunsAgain(boolean strict, String kind) throws IOException {
     try (var shop = new Shop(Dialect.STRIPE)) {
       application(strict)
@@ -191,6 +195,7 @@ class RepeatedCodeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Large
   void aHandlerRunsAgainAtAHigherIsolationLevel(boolean strict) throws IOException {
     try (var shop = new Shop(Dialect.STRIPE)) {
       application(strict)

@@ -40,6 +40,7 @@ import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Dialect;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
@@ -105,6 +106,7 @@ class StrictKeysTest {
 
   @ParameterizedTest
   @EnumSource(Dialect.class)
+  @Large
   void aRetryWithAGeneratedIdChargesNothingMoreAndEndsUnknown(Dialect dialect) throws Exception {
     try (var shop = new Shop(dialect, "bank.max-attempts=1")) {
       shop.provider.next(LOST_RESPONSE);
@@ -118,6 +120,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void aSecondRequestStaysUnsentUntilTheCodeNamesIt() throws Exception {
     try (var shop = new Shop(Dialect.IETF_DRAFT)) {
       List<String> paid = new CopyOnWriteArrayList<>();
@@ -174,6 +177,7 @@ class StrictKeysTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"step", "branch", "pivot"})
+  @Large
   void aSagaIsParkedAndARetryDoesNotReuseTheKey(String kind) throws Exception {
     try (var shop = new Shop(Dialect.IETF_DRAFT)) {
       List<String> paid = new CopyOnWriteArrayList<>();
@@ -237,6 +241,7 @@ class StrictKeysTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Large
   void theKeyOfAWholeTaskServesOneRequest(boolean intercepted) throws Exception {
     try (var shop = new Shop(Dialect.STRIPE)) {
       List<String> paid = new CopyOnWriteArrayList<>();
@@ -498,6 +503,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void runsWithEqualNamesInTwoDatabasesHaveDifferentKeys() throws Exception {
     try (var north = new Shop(Dialect.IETF_DRAFT);
         var south = new Shop(Dialect.IETF_DRAFT)) {
@@ -557,6 +563,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void aLateRetryOfADeadLetterWaitsUntilTheOperatorHasBeenTold() throws Exception {
     try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
       shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE);
@@ -574,6 +581,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void aLongerLifetimeAllowsTheRetry() throws Exception {
     try (var shop = new Shop(Dialect.ADYEN, "bank.max-attempts=1", "bank.key-lifetime=7d")) {
       shop.provider.next(UNAVAILABLE, UNAVAILABLE, UNAVAILABLE);
@@ -585,6 +593,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void aDelayOrAWaitDoesNotCountTowardTheLifetime() throws Exception {
     try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
       Duration month = Duration.ofDays(30);
@@ -602,6 +611,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void theLifetimeCountsFromAnEarlyStartOfADelayedTask() throws Exception {
     try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
       shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE);
@@ -651,6 +661,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void parallelStepsAreRenamedInOneMigrationEach() throws Exception {
     try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
       AtomicBoolean fails = new AtomicBoolean(true);
@@ -755,6 +766,7 @@ class StrictKeysTest {
   }
 
   @Test
+  @Large
   void aLateRetryOfAParkedSagaWaitsUntilTheOperatorHasBeenTold() throws Exception {
     try (var shop = new Shop(Dialect.STRIPE, "bank.max-attempts=1")) {
       shop.provider.next(LOST_RESPONSE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE, UNAVAILABLE);

@@ -24,6 +24,7 @@ import dev.synod.patterns.task.TaskRejectedException;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Behavior;
 import dev.synod.spring.call.PaymentProvider.Dialect;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -79,6 +80,7 @@ class UnknownOutcomeTest {
     "IETF_DRAFT, UNKNOWN_CUSTOMER, HEALTHY,          rejected 404",
     "IETF_DRAFT, UNAUTHORIZED,     HEALTHY,          rejected 401"
   })
+  @Large
   void theSecondAttemptOfACall(Dialect dialect, Behavior first, Behavior second, String outcome)
       throws IOException {
     try (var provider = new PaymentProvider(dialect, Instant::now)) {
@@ -188,6 +190,7 @@ class UnknownOutcomeTest {
   /** Each attempt has a new client, as it has on another instance. */
   @ParameterizedTest
   @ValueSource(strings = {"failure", "postponement", "operator"})
+  @Large
   void anEarlierAttemptOfATaskCountsHoweverItEnded(String ending) throws Exception {
     try (var shop = new Shop(Dialect.IETF_DRAFT)) {
       shop.provider.next(SLOW);

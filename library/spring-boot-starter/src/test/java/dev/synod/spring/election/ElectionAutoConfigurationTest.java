@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.election.LeaderElection;
 import dev.synod.patterns.election.LeaderWork;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -19,6 +20,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
+@Essential
 class ElectionAutoConfigurationTest {
 
   /** What only the leader sends out, under its epoch. */
@@ -55,7 +58,6 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @Integration
   void workThatIgnoresItsInterruptHoldsUpNeitherTheEndNorOthersAndStillLeads() {
     Semaphore began = new Semaphore(0);
     Semaphore mayEnd = new Semaphore(0);
@@ -103,7 +105,6 @@ class ElectionAutoConfigurationTest {
   }
 
   @Test
-  @Integration
   void whoStandsByHandIsOutOfOfficeWhenItsContextHasClosed() {
     ApplicationContextRunner instances = Applications.withDatabase();
     instances.run(

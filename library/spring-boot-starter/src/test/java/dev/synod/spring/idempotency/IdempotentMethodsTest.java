@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 /** What cannot be idempotent is refused at the start, and not when the first customer comes. */
-@Integration
+@Large
 class IdempotentMethodsTest {
 
   private static final WebApplicationContextRunner WITHOUT_DATABASE =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -311,6 +312,7 @@ class IdempotentTest {
   }
 
   @Test
+  @Large
   void aRequestWithoutAKeyMayBeOfAnyLength() throws Exception {
     String text = "x".repeat(3_000_000);
     assertThat(post("/length", "", text).body()).isEqualTo("3000000");
@@ -336,6 +338,7 @@ class IdempotentTest {
   }
 
   @Test
+  @Large
   void aLockCoversTheTransactionOfARequest() {
     List<CompletableFuture<HttpResponse<String>>> all = new ArrayList<>();
     for (int sale = 1; sale <= 30; sale++) { // more than there are connections

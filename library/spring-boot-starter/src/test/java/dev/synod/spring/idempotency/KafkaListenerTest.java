@@ -11,6 +11,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Tracing;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -69,6 +70,7 @@ import org.springframework.util.backoff.FixedBackOff;
 /** The idempotent consumer, on a real broker. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Integration
+@Essential
 class KafkaListenerTest {
 
   private static final KafkaBroker BROKER = KafkaBroker.shared();

@@ -10,6 +10,7 @@ import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.Outcome;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.spring.idempotency.Hotel.Desk;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ParameterizedClass
 @ValueSource(classes = {Hotel.Jdbc.class, Hotel.Jpa.class})
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
 class KeyedMethodTest {
 
   private static final BlockingQueue<String> FINISHED = new LinkedBlockingQueue<>();

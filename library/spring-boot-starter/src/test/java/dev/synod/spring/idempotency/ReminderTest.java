@@ -16,6 +16,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
 class ReminderTest {
 
   private static final Duration MOMENT = Duration.ofMillis(1);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.store.DurabilityPolicy;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -322,7 +322,7 @@ class StartupChecksTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
-  @Integration
+  @Large
   void theReasonIsNamed(Class<?> bean) {
     String reason = bean.getAnnotation(Fails.class).value();
     if (bean.isAnnotationPresent(RestController.class)) {
@@ -338,6 +338,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Large
   void ofSeveralManagersThatOfTheDatabaseIsUsed() {
     withTransactions()
         .withBean(Valid.class)
@@ -345,7 +346,7 @@ class StartupChecksTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aTenantHeaderIsAcceptedWithAResolverOrWithAuthentication() {
     WebApplicationContextRunner invoices = WEB.withBean(TenantInHeader.class);
     invoices
@@ -359,6 +360,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Large
   void aKeyNeedsADatabase() {
     Applications.bare()
         .withBean(Valid.class)
@@ -368,6 +370,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Large
   void aLazyBeanIsCheckedAtStartup() {
     withTransactions()
         .withBean(
@@ -376,7 +379,7 @@ class StartupChecksTest {
   }
 
   @Test
-  @Integration
+  @Large
   void anInstanceThatCannotBeProxiedFails() {
     withTransactions()
         .withInitializer(context -> context.getBeanFactory().registerSingleton("raw", new Valid()))
@@ -385,7 +388,7 @@ class StartupChecksTest {
   }
 
   @Test
-  @Integration
+  @Large
   void webFluxIsRejectedButAControllerWithoutAServerIsNot() {
     new ReactiveWebApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(Applications.configurationsAnd()))
@@ -397,6 +400,7 @@ class StartupChecksTest {
   }
 
   @Test
+  @Large
   void inATestSliceWithoutADatabaseAFailedRequestRunsAgain() {
     WEB.withBean(DurabilityPolicy.TEST_SLICE, Object.class)
         .withBean(Purchases.class)

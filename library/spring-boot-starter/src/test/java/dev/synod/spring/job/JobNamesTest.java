@@ -8,7 +8,7 @@ import dev.synod.patterns.lease.ClaimResult;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +21,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Each bean has its own job, and no call of a job is unprotected or dropped without notice. */
+@Large
 class JobNamesTest {
 
   private static final String YEARLY = "0 0 0 1 1 *";
@@ -104,7 +105,6 @@ class JobNamesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "lock/"})
-  @Integration
   void aJobThatAnEarlierReleaseHasTakenIsSkipped(String prefix) {
     withOrders(() -> runs.add("orders"))
         .run(instance -> {
@@ -116,7 +116,6 @@ class JobNamesTest {
   }
 
   @Test
-  @Integration
   void anEarlierReleaseGetsNeitherTheLockNorTheTurnOfARunningJob() {
     List<ApplicationContext> context = new ArrayList<>();
     withOrders(() -> runs.add("lock " + earlierReleaseGets(context.getFirst(), "lock/" + FORMER)))
@@ -131,7 +130,6 @@ class JobNamesTest {
   }
 
   @Test
-  @Integration
   void aFailedJobCanBeCalledAgainByHandButASuccessfulOneIsSkipped() {
     withOrders(
             () -> {
@@ -198,7 +196,6 @@ class JobNamesTest {
   }
 
   @Test
-  @Integration
   void aSelfInvocationFailsTheStartupButACallThroughTheProxyDoesNot() {
     Applications.withDatabase()
         .withBean(CallsItself.class)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -100,6 +100,7 @@ class OnOneInstanceTest {
   }
 
   @Test
+  @Large
   void ofTwoInstancesOneRunsAScheduledJob() {
     Ledger ledger = new Ledger();
     ApplicationContextRunner instances = instances(ledger);
@@ -113,7 +114,7 @@ class OnOneInstanceTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aScheduleMayBeAnExpression() {
     Applications.withDatabase()
         .withUserConfiguration(Scheduling.class)
@@ -127,7 +128,7 @@ class OnOneInstanceTest {
   }
 
   @Test
-  @Integration
+  @Large
   void whileOneIsAtWorkNoOtherBegins() {
     Ledger ledger = new Ledger();
     ApplicationContextRunner instances = instances(ledger);
@@ -151,7 +152,7 @@ class OnOneInstanceTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aJobThatTakesTooLongIsInterruptedAndAnotherMayBegin() {
     Ledger ledger = new Ledger();
     ApplicationContextRunner instances = instances(ledger);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.util.Map;
 import org.apache.kafka.clients.producer.RoundRobinPartitioner;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -28,6 +29,7 @@ class OutboxAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void anUnsafeSettingFailsTheStartupUnlessItIsOverriddenForTheOutbox() {
     ApplicationContextRunner unsafe =
         withProducerSetting("partitioner.class", RoundRobinPartitioner.class);
@@ -46,6 +48,7 @@ class OutboxAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void thereIsNoOutboxWithoutAProducerFactoryOrIfItIsDisabled() {
     Applications.withDatabase()
         .run(context -> assertThat(context).doesNotHaveBean(KafkaOutbox.class));

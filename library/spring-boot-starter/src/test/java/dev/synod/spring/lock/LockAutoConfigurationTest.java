@@ -14,7 +14,7 @@ import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -78,7 +78,7 @@ class LockAutoConfigurationTest {
   }
 
   @Test
-  @Integration
+  @Large
   void whatClosesGivesItsLocksBack() {
     ApplicationContextRunner instances = Applications.withDatabase();
     instances.run(first ->
@@ -91,6 +91,7 @@ class LockAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void twoInstancesExcludeEachOther() {
     ApplicationContextRunner instances = Applications.withDatabase();
     instances.run(first -> {
@@ -101,6 +102,7 @@ class LockAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void anEngineThatIsTooWeakMattersOnlyToWhoAsksForALock() {
     ApplicationContextRunner forgetful =
         Applications.bare().withBean(CoordinationStore.class, Forgetful::new);
@@ -114,7 +116,7 @@ class LockAutoConfigurationTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
-  @Integration
+  @Large
   void aFailedStartSaysWhatAndWhereAndWhatToDo(CapturedOutput output) {
     SpringApplication shop = new SpringApplication(Shop.class);
     shop.setWebApplicationType(org.springframework.boot.WebApplicationType.NONE);

@@ -7,7 +7,7 @@ import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Locks inside transactions whose pool has no second one beside it: any but that of HikariCP. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Integration
+@Large
 class LockInSharedPoolTest {
 
   private static final String DBCP = "org.apache.commons.dbcp2.BasicDataSource";

@@ -14,6 +14,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
@@ -30,6 +31,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+@Large
 class ObservationAutoConfigurationTest {
 
   @Test

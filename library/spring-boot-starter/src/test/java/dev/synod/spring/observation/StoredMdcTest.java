@@ -3,6 +3,7 @@ package dev.synod.spring.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.MDC;
@@ -10,6 +11,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Large
 class StoredMdcTest {
 
   private static void startTwoSagas(String key, String... properties) {

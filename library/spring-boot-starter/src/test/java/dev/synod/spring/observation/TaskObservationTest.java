@@ -8,7 +8,7 @@ import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
@@ -25,6 +25,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
 class TaskObservationTest {
 
   record Mail(String to) {}
@@ -87,7 +88,6 @@ class TaskObservationTest {
   }
 
   @Test
-  @Integration
   void tasksAndTheQueuesOfSagasFollowTheirOwnSettings() {
     for (String off : new String[] {"tasks", "saga"}) {
       Applications.withDatabase()

@@ -23,7 +23,7 @@ import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The incidents that the endpoint reports. The test plays the workers of other instances. */
+@Large
 class CurrentProblemsTest {
 
   private static final SecurityContext ANYONE = SecurityContext.NONE;
@@ -370,7 +371,6 @@ class CurrentProblemsTest {
   }
 
   @Test
-  @Integration
   void aQueueThatIsTooLongToExamineIsReportedAsUnchecked() {
     run(() -> {
       queue("mail").add("first", new Mail("secret"));

@@ -16,7 +16,8 @@ import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.spring.Applications;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.job.OnOneInstance;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -55,6 +56,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A shop with a saga that waits for somebody, and an operator who decides over HTTP. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
+@Essential
 class OperationsEndpointTest {
 
   private static final String ALLOWED = "management.endpoint.synod.access=unrestricted";
@@ -199,7 +202,6 @@ class OperationsEndpointTest {
   }
 
   @Test
-  @Integration
   void thereIsNoEndpointUnlessTheSettingsAllowIt() throws Exception {
     start();
 
@@ -264,7 +266,6 @@ class OperationsEndpointTest {
   }
 
   @Test
-  @Integration
   void readOnlyAccessAllowsNoDecisionAndHidesKeys() throws Exception {
     start("management.endpoint.synod.access=read-only");
     order("17");
@@ -301,7 +302,6 @@ class OperationsEndpointTest {
   }
 
   @Test
-  @Integration
   void aRetryOfARequestMarkedAsDoneIsToldSoAndDoesNotRun() throws Exception {
     start(ALLOWED, NO_ROLE);
     assertThat(pay().statusCode()).isEqualTo(500);
@@ -323,7 +323,6 @@ class OperationsEndpointTest {
   }
 
   @Test
-  @Integration
   void withARoleAndNoAuthenticationNobodyHasAccess() throws Exception {
     start(ALLOWED, "synod.operations.role=OPERATOR");
     JsonNode any = JsonMapper.shared().createObjectNode().put("key", "saga/a/1").put("token", "1");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +19,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Which settings of the operations endpoint an application starts with. */
+@Large
 class OperatorAccessTest {
 
   private static final String WRITABLE = "management.endpoint.synod.access=unrestricted";
@@ -64,7 +65,6 @@ class OperatorAccessTest {
             + ",management.endpoints.web.exposure.exclude=synod,spring.jmx.enabled=true"
             + ",management.endpoints.jmx.exposure.include=*"
       })
-  @Integration
   void withoutWriteAccessOverHttpNoRoleIsNeeded(String settings) {
     exposed(new WebApplicationContextRunner())
         .withPropertyValues(settings.split(",", -1))
@@ -78,7 +78,6 @@ class OperatorAccessTest {
   }
 
   @Test
-  @Integration
   void aReactiveApplicationIsCheckedToo() {
     exposed(new ReactiveWebApplicationContextRunner())
         .withPropertyValues(WRITABLE)
@@ -86,7 +85,6 @@ class OperatorAccessTest {
   }
 
   @Test
-  @Integration
   void aReactiveApplicationHasNoRolesWithoutSpringSecurity() {
     AccessCheck check =
         new AccessCheck(

@@ -11,7 +11,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What health and the operations endpoint show of work that this instance cannot finish. */
-@Integration
+@Large
 class StalledWorkTest {
 
   private static final Saga<Mail> FIRST =

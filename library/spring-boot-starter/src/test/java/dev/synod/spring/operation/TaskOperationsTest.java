@@ -15,6 +15,7 @@ import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
@@ -30,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the operations endpoint shows of tasks and waiting sagas, and its actions on them. */
+@Large
 class TaskOperationsTest {
 
   private static final SecurityContext ANYONE = SecurityContext.NONE;

@@ -7,7 +7,7 @@ import dev.synod.spring.call.CallPolicies;
 import dev.synod.spring.call.CallProperties;
 import dev.synod.spring.request.RequestProperties;
 import dev.synod.spring.task.TaskProperties;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 @ExtendWith(OutputCaptureExtension.class)
-@Integration
+@Large
 class DottedKeysTest {
 
   @Configuration(proxyBeanMethods = false)

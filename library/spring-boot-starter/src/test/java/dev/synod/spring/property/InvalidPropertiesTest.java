@@ -20,6 +20,7 @@ import dev.synod.spring.call.CallPolicies;
 import dev.synod.spring.call.CallProperties;
 import dev.synod.testing.Cases;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import jakarta.servlet.Filter;
 import java.lang.reflect.Type;
@@ -53,6 +54,7 @@ import org.springframework.util.unit.DataSize;
 
 /** Each property, with bad values for its type, in an application whose beans are all lazy. */
 @Timeout(600)
+@Large
 class InvalidPropertiesTest {
 
   private static final String KEY = "a.b";

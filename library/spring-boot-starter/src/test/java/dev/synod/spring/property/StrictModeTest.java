@@ -19,6 +19,7 @@ import dev.synod.spring.schedule.Recurring;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -65,6 +66,7 @@ class StrictModeTest {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
+  @Large
   void thePropertyLastsAsLongAsItsApplicationAndEndsTheDeprecationWarning(CapturedOutput log) {
     String[] keyed = {"synod.calls.a.idempotency-key=true", "synod.calls.b.idempotency-key=true"};
     strict().withPropertyValues(keyed).run(it -> assertThat(StrictMode.isEnabled()).isTrue());
@@ -162,6 +164,7 @@ class StrictModeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Large
   void aTaskForATableThatNoWorkerPollsIsRejectedUnlessThatIsAllowed(boolean allowed) {
     PostgresDatabase database = PostgresServer.durable().newDatabase();
     strict()

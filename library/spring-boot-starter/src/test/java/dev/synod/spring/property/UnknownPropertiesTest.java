@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.spring.Applications;
 import dev.synod.spring.call.CallProperties;
 import dev.synod.spring.saga.SagaProperties;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Large
 class UnknownPropertiesTest {
 
   @Test

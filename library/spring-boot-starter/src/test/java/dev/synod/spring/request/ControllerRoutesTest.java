@@ -2,6 +2,7 @@ package dev.synod.spring.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,6 +61,7 @@ class ControllerRoutesTest {
     "GET /api/orders/{n:[0-9]+},",
     "DELETE /api/files/a/b,"
   })
+  @Large
   void aRouteWithoutAControllerIsReportedWithTheNearestMapping(
       String route, @Nullable String nearest, CapturedOutput log) {
     withRoute(route).run(application -> assertThat(application).hasNotFailed());

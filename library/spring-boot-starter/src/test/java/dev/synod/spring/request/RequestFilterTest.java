@@ -7,7 +7,7 @@ import dev.synod.patterns.call.HttpCalls;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.call.CallInterceptors;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,6 +45,7 @@ import org.springframework.web.client.RestClient;
 /** A real Tomcat that handles two requests at once and queues one. */
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Large
 class RequestFilterTest {
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -276,7 +277,6 @@ class RequestFilterTest {
   }
 
   @Test
-  @Integration
   void byDefaultACallerCannotShortenTheDeadline() {
     servlet("deadline=1s")
         .run(context ->
@@ -326,14 +326,12 @@ class RequestFilterTest {
     "endpoints.a.deadline=1s;endpoints.a.route=/*;"
         + "endpoints.b.deadline=2s;endpoints.b.route=/{id}, match the same requests"
   })
-  @Integration
   void aMistakeFailsTheStartup(String settings, String message) {
     servlet(settings)
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
   }
 
   @Test
-  @Integration
   void webFluxFailsTheStartup() {
     new ReactiveWebApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(RequestAutoConfiguration.class))
@@ -342,7 +340,6 @@ class RequestFilterTest {
   }
 
   @Test
-  @Integration
   void tooFewThreadsOfTomcatAreReportedUnlessTheyAreVirtual(CapturedOutput output) {
     servlet("limit=150;queue=50")
         .withPropertyValues("spring.threads.virtual.enabled=true")

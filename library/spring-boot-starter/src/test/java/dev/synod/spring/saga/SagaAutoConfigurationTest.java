@@ -12,6 +12,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -78,6 +79,7 @@ class SagaAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void aSagaIsRunToItsEnd() {
     Applications.withDatabase()
         .withUserConfiguration(Shop.class)
@@ -90,6 +92,7 @@ class SagaAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void whatAnInstanceLeftHalfDoneIsUndoneByTheNext() {
     ApplicationContextRunner instances =
         Applications.withDatabase().withPropertyValues("synod.saga.recover-every=10ms");

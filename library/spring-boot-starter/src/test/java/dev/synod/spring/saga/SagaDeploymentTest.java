@@ -20,7 +20,7 @@ import dev.synod.patterns.store.MemoryStore;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
@@ -47,6 +47,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** Sagas across a shutdown and a takeover. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
 class SagaDeploymentTest {
 
   record Order(String item) {}
@@ -105,7 +106,6 @@ class SagaDeploymentTest {
   }
 
   @Test
-  @Integration
   void aShutdownGivesUpAfterTheGracePeriod() {
     CountDownLatch began = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);
@@ -134,7 +134,6 @@ class SagaDeploymentTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Integration
   void aCompensationInAnotherInstanceHasTheMdcAndTraceOfTheRequest(boolean stored) {
     ObservationRegistry observations = ObservationRegistry.create();
     Tracer tracer = tracer(observations);
@@ -208,7 +207,6 @@ class SagaDeploymentTest {
   }
 
   @Test
-  @Integration
   void anAsynchronousReplicaFailsTheStartupUnlessTheRiskIsAccepted() throws Exception {
     Capabilities memory = new MemoryStore(InstantSource.system()).capabilities();
     Capabilities replicated =

@@ -8,6 +8,7 @@ import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
@@ -31,6 +32,7 @@ class TransactionalStepGuardTest {
   }
 
   @Test
+  @Large
   void aStepRunsItsEffectWithTheDataOfTheSaga() {
     Applications.withDatabase()
         .run(shop -> {

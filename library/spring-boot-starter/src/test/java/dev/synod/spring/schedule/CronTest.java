@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.schedule.Schedule;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -119,7 +119,7 @@ class CronTest {
   /** 2011 has the day that Samoa skipped. */
   @ParameterizedTest
   @ValueSource(ints = {2011, 2026})
-  @Integration
+  @Large
   void theTransitionsOfAllZonesAgreeWithAClockThatIsWatched(int year) {
     Instant from = LocalDateTime.of(year, 1, 1, 0, 0).toInstant(ZoneOffset.UTC);
     Set<ZoneOffsetTransition> seen = new HashSet<>();

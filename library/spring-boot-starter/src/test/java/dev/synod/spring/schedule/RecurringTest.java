@@ -15,7 +15,7 @@ import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.StartRefusedException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
@@ -93,6 +93,7 @@ class RecurringTest {
   }
 
   @Test
+  @Large
   void theMethodsOfALazyBeanRunThroughItsProxyAndAreRetried() {
     Calls calls = new Calls(new CopyOnWriteArrayList<>());
     Applications.withDatabase()
@@ -136,7 +137,7 @@ class RecurringTest {
   }
 
   @Test
-  @Integration
+  @Large
   void anInstanceWithoutWorkersStoresNoSchedule() {
     Applications.withDatabase()
         .withBean(Valid.class)
@@ -148,7 +149,7 @@ class RecurringTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aDatabaseWithoutTheUpgradeFailsTheStartup() {
     String url = Applications.newDatabase();
     Applications.withDatabase()
@@ -195,7 +196,7 @@ class RecurringTest {
   }
 
   @Test
-  @Integration
+  @Large
   void anEndBeforeTheStartFailsTheStartup() {
     Applications.withDatabase()
         .withBean(Backward.class)
@@ -234,6 +235,7 @@ class RecurringTest {
 
   /** Many applications begin as a copy of Spring's PetClinic, and keep its package. */
   @Test
+  @Large
   void aBeanInAPackageOfSpringIsExamined() {
     Class<?> type =
         new ByteBuddy()
@@ -317,7 +319,7 @@ class RecurringTest {
   }
 
   @Test
-  @Integration
+  @Large
   void twoMethodsWithOneNameFailTheStartup() {
     Applications.withDatabase()
         .withBean("first", Valid.class)

@@ -11,6 +11,7 @@ import dev.synod.patterns.schedule.ScheduleOperator;
 import dev.synod.patterns.schedule.ScheduleStatus;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Changes of run-time schedules in the application's transactions. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @ExtendWith(OutputCaptureExtension.class)
+@Large
 class ScheduleTransactionTest {
   record Digest(String customer) {}
 

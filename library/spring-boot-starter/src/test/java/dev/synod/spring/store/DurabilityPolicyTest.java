@@ -15,6 +15,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.DataLoss;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ class DurabilityPolicyTest {
   }
 
   @Test
+  @Large
   void productionRefusesEachPatternAndNamesTheSettingsAndOneProperty(CapturedOutput log) {
     production()
         .run(application -> {
@@ -97,6 +99,7 @@ class DurabilityPolicyTest {
   }
 
   @Test
+  @Large
   void aSpringBootTestRunsAllPatternsWithAWarning(CapturedOutput log) throws Exception {
     TestContextManager test = new TestContextManager(ShopSpecification.class);
     try {
@@ -108,6 +111,7 @@ class DurabilityPolicyTest {
   }
 
   @Test
+  @Large
   void aServiceConnectionOfAContainerCountsAsATest() {
     production()
         .withBean(
@@ -122,6 +126,7 @@ class DurabilityPolicyTest {
   }
 
   @Test
+  @Large
   void onePropertyAcceptsTheRiskForAllPatternsUntilTheContextCloses(CapturedOutput log) {
     List<CoordinationStore> stores = new ArrayList<>();
     production()
@@ -136,6 +141,7 @@ class DurabilityPolicyTest {
   }
 
   @Test
+  @Large
   void thePropertyOfSagasAcceptsNoOtherRisk() {
     production()
         .withPropertyValues("synod.saga.accept-data-loss=true")
@@ -158,6 +164,7 @@ class DurabilityPolicyTest {
   }
 
   @Test
+  @Large
   void theDatabaseOfTheTasksIsReportedIfTheStoreIsElsewhere(CapturedOutput log) {
     production()
         .withPropertyValues("synod.store.url=memory:")

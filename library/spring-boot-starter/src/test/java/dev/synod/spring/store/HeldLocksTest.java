@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** What becomes of locks when the context closes. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
 class HeldLocksTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

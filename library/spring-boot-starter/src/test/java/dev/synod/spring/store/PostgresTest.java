@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application on a PostgreSQL server that does not force its log, as in tests. */
+@Large
 class PostgresTest {
 
   private static final String URL = PostgresServer.unforced().newDatabase().url();

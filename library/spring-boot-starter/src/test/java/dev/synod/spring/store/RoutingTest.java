@@ -13,6 +13,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /** Data sources that route, or that return the connection of the caller's transaction. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Large
 class RoutingTest {
 
   private final HikariDataSource main = Services.pool(PostgresServer.durable().newDatabase().url());

@@ -16,7 +16,7 @@ import dev.synod.patterns.store.MemoryStore;
 import dev.synod.spring.Applications;
 import dev.synod.spring.store.Services.Order;
 import dev.synod.spring.task.TaskWorkers;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.time.Duration;
@@ -40,6 +40,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  * Sagas that are defined without queues get those of the application, and need them only if used.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Large
 class SagaQueuesTest {
 
   private static final Saga<Order> PLAIN =
@@ -97,7 +98,6 @@ class SagaQueuesTest {
   }
 
   @Test
-  @Integration
   void withoutAUsableTableOrdinarySagasRunAndStartSaysWhatIsMissing() {
     assertRunsAsBefore(Applications.bare(), "there is no DataSource bean");
     assertRunsAsBefore(
@@ -133,7 +133,6 @@ class SagaQueuesTest {
   }
 
   @Test
-  @Integration
   void theFirstStartCreatesTheTableAndARunningInstanceFindsIt() {
     ApplicationContextRunner runner =
         Services.on(new DelegatingDataSource(main)).withUserConfiguration(Plain.class);

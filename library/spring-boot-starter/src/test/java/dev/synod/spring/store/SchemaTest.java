@@ -16,6 +16,7 @@ import dev.synod.spring.Applications;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -36,6 +37,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Services that share a database, and tables that a migration has created. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Large
 class SchemaTest {
 
   private final String url = PostgresServer.durable().newDatabase().url();

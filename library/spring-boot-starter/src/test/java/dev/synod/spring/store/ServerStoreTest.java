@@ -7,6 +7,7 @@ import dev.synod.fixtures.MongodbServer;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.Applications;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class ServerStoreTest {
           dynamodb://?region=eu-west-1               | table '', expected 3 to 255
           dynamodb://locks?zone=a                    | option 'zone=a', expected region=NAME
           """)
+  @Large
   void aMalformedUrlIsExplainedWithoutItsPassword(String url, String explanation) {
     application(url)
         .run(refused -> {

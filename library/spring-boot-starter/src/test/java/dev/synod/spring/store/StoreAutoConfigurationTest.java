@@ -11,6 +11,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.spring.Applications;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,6 +33,7 @@ class StoreAutoConfigurationTest {
   @TempDir private Path folder;
 
   @Test
+  @Large
   void theStoreIsInTheDatabaseOfTheApplication() {
     Applications.withDatabase()
         .run(application ->
@@ -39,6 +41,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void aDatabaseInAFileIsMadeToWriteBeforeItAnswers() {
     Applications.withDatabase()
         .withPropertyValues("spring.datasource.url=jdbc:h2:async:" + folder.resolve("shop"))
@@ -48,6 +51,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void withoutADatabaseEverythingIsInMemory() {
     Applications.bare()
         .withClassLoader(new FilteredClassLoader("org.h2", "org.postgresql", "org.mariadb"))
@@ -58,6 +62,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void theStoreMayBeInMemoryAlthoughThereIsADatabase() {
     Applications.withDatabase()
         .withPropertyValues("synod.store.url=memory:")
@@ -68,6 +73,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void aFileTakesThePlaceOfADatabase() {
     Applications.bare()
         .withPropertyValues("synod.store.file=" + folder.resolve("synod"))
@@ -77,6 +83,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void whatIsOverIsForgotten() {
     Applications.withDatabase()
         .withPropertyValues("synod.store.clean-up-every=1ms")
@@ -91,6 +98,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void aServerTakesThePlaceOfTheDatabase() throws IOException {
     try (ServerSocket nobodyAnswers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Applications.withDatabase()
@@ -117,6 +125,7 @@ class StoreAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void missingTablesAreExplained() {
     Applications.withDatabase()
         .withPropertyValues("synod.store.create-schema=false")

@@ -22,6 +22,7 @@ import dev.synod.stores.jdbc.Sql;
 import dev.synod.stores.mariadb.MariadbTasks;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -55,6 +56,7 @@ import org.springframework.util.function.ThrowingConsumer;
 /** Which database holds the tasks, and what an application needs from it. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @ExtendWith(OutputCaptureExtension.class)
+@Large
 class TaskDatabaseTest {
 
   record Note(String text) {}

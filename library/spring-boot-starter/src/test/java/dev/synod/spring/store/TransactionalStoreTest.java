@@ -11,7 +11,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.spring.Applications;
 import dev.synod.stores.h2.H2Store;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +26,7 @@ import org.springframework.context.ApplicationContext;
 
 /** What is committed with the rows of the application is in its database, wherever locks are. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Large
 class TransactionalStoreTest {
 
   private static final Duration MOMENT = Duration.ofMillis(1);
@@ -63,7 +64,6 @@ class TransactionalStoreTest {
   }
 
   @Test
-  @Integration
   void itIsInTheDatabaseIfLocksAreInAnotherDatabase() {
     Applications.withDatabase()
         .withBean(
@@ -73,7 +73,6 @@ class TransactionalStoreTest {
   }
 
   @Test
-  @Integration
   void itForgetsWhatIsOverAlsoIfLocksAreElsewhere() {
     Applications.withDatabase()
         .withBean(CoordinationStore.class, () -> new MemoryStore(InstantSource.system()))

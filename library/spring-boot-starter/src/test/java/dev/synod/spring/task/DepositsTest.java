@@ -7,6 +7,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.testing.Large;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The transactional handler of the guide. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Large
 class DepositsTest {
 
   record Deposit(long cents) {}

@@ -32,6 +32,7 @@ import dev.synod.patterns.task.TaskTransactions;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.patterns.work.StrictMode;
+import dev.synod.testing.Large;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -247,6 +248,7 @@ class JsonPayloadTest {
   }
 
   @Test
+  @Large
   void anAliasAndTheOrderOfASetAreNoLoss() throws SQLException {
     Set<String> tags = new LinkedHashSet<>(List.of("z", "\"\n\u0001é\\".repeat(50_000), "a", "m"));
     Tagged tagged = new Tagged(tags, Optional.empty());

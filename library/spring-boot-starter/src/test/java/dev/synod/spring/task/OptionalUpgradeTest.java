@@ -6,6 +6,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.spring.store.StoreAutoConfiguration;
 import dev.synod.stores.jdbc.OptionalScript;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ class OptionalUpgradeTest {
   }
 
   @Test
+  @Large
   void aLaterCallbackOfTheApplicationStillStopsTheStart() throws IOException {
     withCallback("select 1 from nowhere;")
         .run(

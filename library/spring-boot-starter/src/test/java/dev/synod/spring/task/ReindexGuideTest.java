@@ -8,6 +8,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -25,6 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** The guide's recipe for at most one waiting task for each entity. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Large
 class ReindexGuideTest {
   record Reindex(long product) {}
 

@@ -7,7 +7,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
@@ -32,6 +32,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** When the workers start and stop. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Large
 class TaskWorkersTest {
 
   record Note(String text) {}
@@ -129,7 +130,6 @@ class TaskWorkersTest {
   }
 
   @Test
-  @Integration
   void aHandlerThatExceedsTheShutdownTimeoutIsInterruptedAndRunsAfterARestart() {
     application()
         .withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms")
@@ -148,7 +148,6 @@ class TaskWorkersTest {
   }
 
   @Test
-  @Integration
   void handlersKeepTheProcessAliveUntilTheContextCloses() {
     Set<Thread> before = threads("synod-tasks");
     application()
@@ -163,7 +162,6 @@ class TaskWorkersTest {
   }
 
   @Test
-  @Integration
   void handlersThatRegisterAfterTheStartupKeepTheProcessAliveToo() {
     Set<Thread> before = threads("synod-tasks");
     Applications.withDatabase()
@@ -200,7 +198,6 @@ class TaskWorkersTest {
   }
 
   @Test
-  @Integration
   void handlersRunWithTheApplicationsClassLoader() throws Exception {
     try (URLClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
       application()
@@ -214,7 +211,6 @@ class TaskWorkersTest {
   }
 
   @Test
-  @Integration
   void lazyInitializationDoesNotSkipHandlers() {
     application()
         .withUserConfiguration(Unreferenced.class)
@@ -231,7 +227,6 @@ class TaskWorkersTest {
   }
 
   @Test
-  @Integration
   void aHandlerCanBeRegisteredAfterTheStartup() {
     Applications.withDatabase()
         .run(application -> {

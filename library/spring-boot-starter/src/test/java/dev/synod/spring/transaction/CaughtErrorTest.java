@@ -11,6 +11,7 @@ import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.testing.Large;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 
 /** PostgreSQL turns a commit into a rollback after an error, even one that was caught. */
 @Timeout(120)
+@Large
 class CaughtErrorTest {
 
   record Order(String id) {}

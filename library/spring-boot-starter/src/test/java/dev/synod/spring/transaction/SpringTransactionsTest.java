@@ -14,6 +14,7 @@ import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.spring.saga.TransactionalStepGuard;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 @ParameterizedClass
 @ValueSource(classes = {Shop.Jdbc.class, Shop.Jpa.class})
+@Large
 class SpringTransactionsTest {
 
   private static final StepKey KEY = new StepKey("order", "17", "reserve");

@@ -2,6 +2,7 @@ package dev.synod.time.broadcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import java.util.ArrayList;
@@ -151,6 +152,7 @@ class BroadcastPropertyTest {
   }
 
   @Test
+  @Large
   void fifoMessagesOfASenderAreDeliveredInTheOrderSent() {
     Property.holds(
         20_000,
@@ -159,6 +161,7 @@ class BroadcastPropertyTest {
   }
 
   @Test
+  @Large
   void causalMessagesAreDeliveredAfterAllThatTheSenderHadDelivered() {
     Property.holds(
         20_000,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.broadcast.Sequencer.Fault;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ class TotalOrderBroadcastPropertyTest {
   }
 
   @Test
+  @Large
   void aSequencerKeepsTheContract() {
     for (long seed = 0; seed < Cases.of(400, 2_000); seed++) {
       assertThat(violations(seed, Fault.NONE)).as("seed %d", seed).isEmpty();
@@ -85,6 +87,7 @@ class TotalOrderBroadcastPropertyTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @Large
   void whatBreaksTheContractIsFound(Fault fault) {
     TreeSet<String> found = new TreeSet<>();
     for (long seed = 0; seed < 100; seed++) {

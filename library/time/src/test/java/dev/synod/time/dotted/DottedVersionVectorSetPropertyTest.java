@@ -2,6 +2,7 @@ package dev.synod.time.dotted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.causality.Order;
 import dev.synod.time.property.Property;
@@ -100,6 +101,7 @@ class DottedVersionVectorSetPropertyTest {
   }
 
   @Test
+  @Large
   void exactlyTheValuesThatNobodyHasOverwrittenAreKept() {
     holds(run -> run.replicas.stream().allMatch(TrackedReplica::isTrue));
   }
@@ -114,6 +116,7 @@ class DottedVersionVectorSetPropertyTest {
   }
 
   @Test
+  @Large
   void theContextHasNoEntryButThoseOfServers() {
     holds(run -> run.replicas.stream().allMatch(it -> it.set.context().size() <= SERVERS));
   }
@@ -146,6 +149,7 @@ class DottedVersionVectorSetPropertyTest {
   }
 
   @Test
+  @Large
   void theOtherSideSeesTheReverse() {
     holds(run -> run.set(0).compare(run.set(1)) == run.set(1).compare(run.set(0)).reversed());
   }

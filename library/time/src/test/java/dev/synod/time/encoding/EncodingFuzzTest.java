@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.synod.testing.Large;
 import dev.synod.time.dotted.DottedVersionVectorSet;
 import dev.synod.time.hybrid.HybridTimestamp;
 import dev.synod.time.intervaltree.Stamp;
@@ -71,11 +72,13 @@ class EncodingFuzzTest {
   }
 
   @Test
+  @Large
   void vectorClocks() {
     survives(EncodingFuzzTest::vector, bytes -> VectorClock.decode(bytes).encode());
   }
 
   @Test
+  @Large
   void dottedVersionVectorSets() {
     survives(
         EncodingFuzzTest::dotted,
@@ -84,11 +87,13 @@ class EncodingFuzzTest {
   }
 
   @Test
+  @Large
   void intervalTreeClocks() {
     survives(EncodingFuzzTest::stamp, bytes -> Stamp.decode(bytes).encode());
   }
 
   @Test
+  @Large
   void lamportTimestamps() {
     survives(
         random ->
@@ -99,6 +104,7 @@ class EncodingFuzzTest {
   }
 
   @Test
+  @Large
   void hybridTimestamps() {
     survives(
         random -> new HybridTimestamp(random.nextLong(Long.MAX_VALUE)).encode(),
@@ -186,6 +192,7 @@ class EncodingFuzzTest {
 
   /** A mebibyte that is right but for its last byte. */
   @Test
+  @Large
   void aLongInputThatIsWrongAtItsEndCostsNothing() {
     ByteWriter clock = new ByteWriter((1 << 20) + 4);
     clock.varint(1 << 19);

@@ -3,6 +3,7 @@ package dev.synod.time.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class GuideTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("blocks")
+  @Large
   void eachBlockCompilesAndHolds(GuideCode block) throws Exception {
     assertThat(block.run()).isEqualTo(block.printed());
   }

@@ -3,6 +3,7 @@ package dev.synod.time.hybrid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ class HybridLogicalClockConcurrencyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 4, 8})
+  @Large
   void timestampsAreDistinctRiseInEachThreadAndStayBelowTheBound(int threads) throws Exception {
     Disk disk = new Disk();
     HybridLogicalClock clock =

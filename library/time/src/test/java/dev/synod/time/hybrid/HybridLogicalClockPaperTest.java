@@ -2,6 +2,7 @@ package dev.synod.time.hybrid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.property.Execution;
 import dev.synod.time.property.Property;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * apart, drift and jump.
  */
 @Scaled
+@Large
 class HybridLogicalClockPaperTest {
 
   /** How far clocks are from the true time at most, so that two are within twice that. */

@@ -3,6 +3,7 @@ package dev.synod.time.intervaltree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import dev.synod.time.causality.Order;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,7 @@ class StampPaperTest {
   }
 
   @Test
+  @Large
   void idsHaveAGreatestDepth() {
     Stamp stamp = Stamp.seed();
     for (int depth = 0; depth < Stamp.MAXIMUM_DEPTH; depth++) {
@@ -118,6 +120,7 @@ class StampPaperTest {
 
   /** A thread's stack is 1 MiB or 8 MiB by default; code that is not compiled yet takes more. */
   @Test
+  @Large
   void theDeepestStampNeedsLessThanAMebibyteOfStack() throws InterruptedException {
     AtomicReference<Throwable> failure = new AtomicReference<>();
     Thread small = new Thread(null, this::idsHaveAGreatestDepth, "small stack", 3 << 18);

@@ -2,6 +2,7 @@ package dev.synod.time.intervaltree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.causality.Order;
 import dev.synod.time.intervaltree.Stamps.Known;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The laws of fork, event and join, on stamps of random runs. */
 @Scaled
+@Large
 class StampPropertyTest {
 
   private static void holds(Predicate<Run> law) {

@@ -3,6 +3,7 @@ package dev.synod.time.lamport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.property.Execution;
 import dev.synod.time.property.Property;
@@ -31,6 +32,7 @@ class LamportPaperTest {
 
   /** "For any events a, b: if a → b then C(a) < C(b)." (Clock condition) */
   @Test
+  @Large
   void whatHappenedBeforeHasALesserTimestamp() {
     Property.holds(
         5_000,

@@ -3,6 +3,7 @@ package dev.synod.time.synchronization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import dev.synod.time.synchronization.Marzullo.Agreement;
@@ -56,6 +57,7 @@ class MarzulloPropertyTest {
   }
 
   @Test
+  @Large
   void theMostAgreedIntervalAgreesWithCountingAtEveryPoint() {
     Property.holds(
         MarzulloPropertyTest::random,
@@ -87,6 +89,7 @@ class MarzulloPropertyTest {
 
   /** The example of RFC 1305's author: 8..12, 11..13 and 10..12 agree on 11..12. */
   @Test
+  @Large
   void theExampleOfTheBooks() {
     List<OffsetInterval> three =
         List.of(new OffsetInterval(8, 12), new OffsetInterval(11, 13), new OffsetInterval(10, 12));

@@ -3,6 +3,7 @@ package dev.synod.time.synchronization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import java.util.List;
@@ -59,6 +60,7 @@ class SynchronizedClockTest {
   }
 
   @Test
+  @Large
   void theIntervalHoldsTheTrueTimeThoughAMinorityLiesAndTheClockDrifts() {
     Property.holds(
         3_000,

@@ -3,6 +3,7 @@ package dev.synod.time.uncertainty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.property.Property;
 import java.util.ArrayList;
@@ -111,6 +112,7 @@ class CommitWaitPaperTest {
    * then the commit timestamp of T2 must be greater than the commit timestamp of T1."
    */
   @Test
+  @Large
   void aTransactionThatStartsAfterAnotherHasCommittedHasAGreaterTimestamp() {
     Property.holds(
         5_000,

@@ -3,6 +3,7 @@ package dev.synod.time.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.InMemoryCompiler;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class SortingTrapTest {
 
   @Test
+  @Large
   void clocksCannotBeSorted() throws IOException {
     assertThat(errors("java.util.Collections.sort(clocks);")).isNotEmpty();
     assertThat(errors("clocks.sort(java.util.Comparator.naturalOrder());")).isNotEmpty();
@@ -25,6 +27,7 @@ class SortingTrapTest {
   }
 
   @Test
+  @Large
   void clocksCannotBeComparedLikeNumbers() throws IOException {
     assertThat(errors("clocks.sort((a, b) -> a.compare(b));")).isNotEmpty();
     assertThat(errors("clocks.sort(VectorClock::compare);")).isNotEmpty();
@@ -37,6 +40,7 @@ class SortingTrapTest {
 
   /** Otherwise nothing would compile, for whatever reason. */
   @Test
+  @Large
   void whatIsRightCompiles() throws IOException {
     assertThat(errors("clocks.get(0).compare(clocks.get(1)).reversed();")).isEmpty();
     assertThat(errors("clocks.hashCode();")).isEmpty();

@@ -2,6 +2,7 @@ package dev.synod.time.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import dev.synod.time.causality.Order;
 import dev.synod.time.property.Execution;
@@ -161,6 +162,7 @@ class VectorClockPropertyTest {
 
   /** The law-tests above would be empty if most pairs stood in one way. */
   @Test
+  @Large
   void everyOrderIsFrequentAmongTheCases() {
     Map<Order, Integer> seen = new EnumMap<>(Order.class);
     Property.holds(
@@ -173,6 +175,7 @@ class VectorClockPropertyTest {
 
   /** Mattern 1989, theorem 5, against sets of events. */
   @Test
+  @Large
   void clocksOfARunCompareAsTheirHistoriesDo() {
     Property.holds(
         3_000,
@@ -203,6 +206,7 @@ class VectorClockPropertyTest {
 
   /** The theorem of {@link StableCut}. */
   @Test
+  @Large
   void pruningByAStableCutLosesNothing() {
     Property.holds(
         VectorClockPropertyTest::membersAndLater,

@@ -3,7 +3,8 @@ package dev.synod.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row of the guide is what the library does, in each version that the row names. */
+@Large
+@Essential
 class ClientDefaultsTest {
 
   private static final Path GUIDE = Path.of("../../../docs/testing/client-defaults.md");
@@ -85,7 +88,6 @@ class ClientDefaultsTest {
   }
 
   @TestFactory
-  @Integration
   Stream<DynamicTest> eachRowIsWhatTheLibraryDoes() throws IOException {
     return Row.parse(Files.readAllLines(GUIDE)).stream()
         .flatMap(row ->

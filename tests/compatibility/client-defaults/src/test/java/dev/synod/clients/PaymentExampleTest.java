@@ -3,6 +3,7 @@ package dev.synod.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
 /** The three faults of the guide, each in a client that has it and in one that is repaired. */
+@Large
 class PaymentExampleTest {
 
   private static RestClient faulty() {

@@ -5,6 +5,7 @@ import static dev.synod.consumers.GuideProject.find;
 import static dev.synod.consumers.GuideProject.snippet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual with Gradle, which runs on JDK 17 and tests on the JDK of this build. */
 @RequiresTool("gradle")
+@Essential
 class GradleTest {
 
   /** The builds share a daemon, because starting one takes most of the time. */

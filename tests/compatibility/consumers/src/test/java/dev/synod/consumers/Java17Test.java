@@ -80,6 +80,8 @@ class Java17Test {
   private static List<Path> without(String artifact) {
     List<Path> classPath = new ArrayList<>(Jars.classPath());
     classPath.remove(Jars.of(artifact));
+    // JUnit would load the services of Synod's own test support, which no user has.
+    classPath.removeIf(entry -> entry.getFileName().toString().startsWith("synod-testing"));
     classPath.removeIf(entry -> Files.isDirectory(entry) && !entry.equals(ownClasses()));
     return classPath;
   }

@@ -5,6 +5,7 @@ import static dev.synod.consumers.GuideProject.find;
 import static dev.synod.consumers.GuideProject.snippet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual with Maven, which runs on JDK 17 and tests on a newer JDK. */
 @Integration
+@Essential
 class MavenTest {
 
   private GuideProject project;

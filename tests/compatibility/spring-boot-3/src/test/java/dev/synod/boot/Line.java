@@ -1,6 +1,6 @@
 package dev.synod.boot;
 
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
@@ -17,7 +17,7 @@ final class Line {
 
   /** The first tier runs annotated tests only on the newest line. */
   @Retention(RetentionPolicy.RUNTIME)
-  @Integration
+  @Large
   @interface Tier {}
 
   @Retention(RetentionPolicy.RUNTIME)

@@ -23,7 +23,7 @@ import dev.synod.spring.call.CallPolicies;
 import dev.synod.spring.property.PropertyCheckAutoConfiguration;
 import dev.synod.spring.request.RequestAutoConfiguration;
 import dev.synod.spring.request.RequestProperties;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import io.github.resilience4j.common.CompositeCustomizer;
 import io.github.resilience4j.common.bulkhead.configuration.CommonBulkheadConfigurationProperties;
 import io.github.resilience4j.common.circuitbreaker.configuration.CommonCircuitBreakerConfigurationProperties;
@@ -68,7 +68,7 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
 /** The files of a design, as Spring Boot, the starter and Resilience4j read them. */
-@Integration
+@Large
 @ExtendWith(OutputCaptureExtension.class)
 class GeneratedSettingsTest {
 

@@ -3,6 +3,7 @@ package dev.synod.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.reflect.PrivateMember;
+import dev.synod.testing.Large;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * Resolves each {@link PrivateMember} in the libraries that a version of Spring Boot selects. A
  * member may be listed as missing only if its users check for it, or if its class is missing too.
  */
+@Large
 class PrivateMembersTest {
 
   @Test

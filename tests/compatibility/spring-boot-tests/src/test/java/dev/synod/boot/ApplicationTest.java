@@ -11,7 +11,8 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.call.CallFailedException;
 import dev.synod.spring.call.CallInterceptors;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,7 +53,8 @@ import org.springframework.web.client.RestClientResponseException;
       "synod.requests.accept-deadline=true",
       "synod.operations.role=OPERATOR"
     })
-@Integration
+@Large
+@Essential
 class ApplicationTest {
 
   @Value("${local.server.port}")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.saga.TransactionalStepGuard;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,7 +21,7 @@ import org.springframework.test.context.TestPropertySource;
       "logging.level.root=error",
       "spring.main.banner-mode=off"
     })
-@Integration
+@Large
 class JpaSliceTest {
 
   @Autowired DistributedLock lock;

@@ -11,6 +11,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.test.AutoConfigureTestTasks;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import org.springframework.transaction.annotation.Transactional;
     })
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 @Line.Tier
+@Large
 class JsonPayloadSliceTest {
 
   @Autowired TestTasks tasks;

@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.synod.spring.idempotency.IdempotencyAutoConfiguration;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.spring.store.StoreAutoConfiguration;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -39,6 +40,7 @@ import org.springframework.util.backoff.FixedBackOff;
 
 /** The check of error handlers reads fields that differ by line. No container starts. */
 @Line.Tier
+@Large
 class ListenerWarningTest {
 
   @EnableKafka

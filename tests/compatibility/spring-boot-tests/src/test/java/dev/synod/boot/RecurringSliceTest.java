@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.schedule.Recurring;
 import dev.synod.spring.test.AutoConfigureTestTasks;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,6 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 @TestPropertySource(properties = {"logging.level.root=error", "spring.main.banner-mode=off"})
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 @Line.Tier
+@Large
 class RecurringSliceTest {
   @Autowired TestTasks tasks;
   @Autowired Digest digest;

@@ -10,7 +10,7 @@ import dev.synod.junit.spring.Simulated;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.Tasks;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
       "spring.kafka.producer.value-serializer=org.apache.kafka.common.serialization.LongSerializer"
     })
 @Simulated(seeds = 3)
-@Integration
+@Large
 class SimulatedTest {
 
   @Autowired Sagas<Shop.Order> orders;

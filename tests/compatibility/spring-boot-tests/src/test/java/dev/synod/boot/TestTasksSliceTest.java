@@ -12,6 +12,7 @@ import dev.synod.patterns.task.Tasks;
 import dev.synod.patterns.task.TestTasks;
 import dev.synod.spring.saga.TransactionalStepGuard;
 import dev.synod.spring.test.AutoConfigureTestTasks;
+import dev.synod.testing.Large;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Import({Stock.class, Deliveries.class})
 @TestPropertySource(properties = {"logging.level.root=error", "spring.main.banner-mode=off"})
 @Line.Tier
+@Large
 class TestTasksSliceTest {
   private static final ZoneId ZONE = ZoneId.of("Asia/Tokyo");
 

@@ -2,6 +2,7 @@ package dev.synod.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -18,6 +19,7 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
       "spring.main.banner-mode=off"
     })
 @Line.Tier
+@Large
 class WebSliceTest {
 
   @Autowired MockMvc mvc;

@@ -14,6 +14,8 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @RequiresTool("sh")
 class LauncherTest {
@@ -59,6 +61,24 @@ class LauncherTest {
           .isDirectoryContaining("glob:**synod-cli-1.jar")
           .isDirectoryContaining("glob:**picocli.jar");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "library/stores/h2/src/main/A.java, 2",
+    "docs/a.md, 2",
+    "library/stores/h2/src/test/A.java, 1",
+    "shop/src/main/A.java, 1"
+  })
+  void onlyTheSourcesOfTheCommandsModulesCauseABuild(String file, int builds) throws IOException {
+    project.write("library/stores/h2/pom.xml", "<directory>../../../docs</directory>\n");
+    project.write("shop/pom.xml", "");
+    Path source = project.write(file, "");
+    project.run();
+    Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
+    project.run();
+
+    assertThat(project.builds()).hasSize(builds);
   }
 
   @Test
@@ -295,14 +315,5 @@ class LauncherTest {
     assertThat(project.run().status()).isZero();
     assertThat(project.builds()).singleElement().asString().contains("-Pbeside-tests");
     assertThat(used).exists();
-  }
-
-  @Test
-  void changedSourcesOfAStoreAreBuiltAgain() throws IOException {
-    project.run();
-    Path source = project.write("library/stores/h2/src/main/java/Store.java", "class Store {}");
-    Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
-
-    assertThat(project.run().errors()).isEqualTo("synod: building (sources have changed) ...\n");
   }
 }

@@ -37,6 +37,27 @@ class TestCommandTest {
   }
 
   @Test
+  void theFirstTierOmitsOnlyAnUnusedModuleWithoutSmallTests() throws IOException {
+    project.write(
+        "pom.xml",
+        "<modules>\n"
+            + "<module>used</module>\n"
+            + "<module>large</module>\n"
+            + "<module>small</module>\n"
+            + "</modules>\n");
+    for (String module : List.of("used", "large", "small")) {
+      project.write(
+          module + "/pom.xml",
+          "  <artifactId>" + module + "</artifactId>\n    <artifactId>used</artifactId>\n");
+      project.write(module + "/src/test/java/ATest.java", "@Large\nclass ATest {}\n");
+    }
+    project.write("small/src/test/java/BTest.java", "class BTest {\n  @Large void a() {}\n}\n");
+    project.run("test");
+
+    assertThat(project.builds()).singleElement().asString().contains(" -pl !large verify");
+  }
+
+  @Test
   void allAddsStaticAnalysisAndIntegrationTests() throws IOException {
     project.run("test", "-o", "--all");
 
@@ -87,11 +108,39 @@ class TestCommandTest {
     assertThat(project.run("test", "--all", "--soak"))
         .isEqualTo(new Run(2, "", "synod: test: --all and --soak cannot be combined\n"));
     assertThat(project.run("test", "-Dsurefire.timeout=30").status()).isEqualTo(2);
+    assertThat(project.run("test", "--all", "--budget").errors()).contains("--budget applies to");
+    project.write(".ci/shard", "2/3\r\n");
+    assertThat(project.run("test", "--shard=4"))
+        .isEqualTo(new Run(2, "", "synod: test: there is no shard 4; expected 1 to 3\n"));
+    project.write(".ci/shard", "two");
+    assertThat(project.run("test", "--shard").errors()).contains(".ci/shard has 'two'; expected");
     assertThat(project.run("test", "--module"))
         .isEqualTo(new Run(2, "", "synod: test: --module requires a directory\n"));
     assertThat(project.run("test", "--module", "time").errors())
         .startsWith("synod: test: time is not a module; name its directory");
     assertThat(project.builds()).isEmpty();
+  }
+
+  @Test
+  @RequiresTool("bash")
+  void continuousIntegrationEndsAfterItsFirstStageOnlyIfThatFails() throws IOException {
+    project.copy(".ci/run");
+    project.environment().put("PATH", System.getenv("PATH"));
+    project.script(project.root().resolve("synod"), "echo $* >>maven.log; [ \"$2\" != $FAILING ]");
+    Path script = project.root().resolve(".ci/run");
+
+    project.environment().put("FAILING", "--lint");
+    assertThat(project.run(project.root(), script).status()).isOne();
+    project.environment().put("FAILING", "--budget");
+    assertThat(project.run(project.root(), script).status()).isOne();
+
+    assertThat(project.builds())
+        .containsExactly(
+            "test --lint",
+            "test --lint",
+            "test --budget",
+            "test --essential --budget",
+            "test --shard");
   }
 
   @Test
@@ -133,7 +182,7 @@ class TestCommandTest {
   private static final String OTHER_TOOLS =
       "aws node npm dynalite cosmosdb-server mmdebstrap ip pg_ctlcluster redis-server ping strace"
           + " promtool mysql mongod docker-compose gradle kube-apiserver tofu moto_server"
-          + " helm curl openssl unzip";
+          + " helm curl openssl unzip jq";
 
   @Test
   void allMissingToolsOfTheTestsAreInstalledAtOnceAndNoServiceIsLeftRunning() throws IOException {
@@ -144,10 +193,10 @@ class TestCommandTest {
     String packages =
         "etcd-server etcd-client mariadb-server-core pgbouncer mariadb-client-core awscli nodejs"
             + " npm mmdebstrap iproute2 postgresql redis-server iputils-ping strace"
-            + " curl openssl unzip";
+            + " curl openssl unzip jq";
     assertThat(run.errors())
         .startsWith("synod: installing with apt-get: " + packages + "\n")
-        .endsWith("synod: stopping and disabling the new service redis-server\n");
+        .contains("synod: stopping and disabling the new service redis-server\n");
     assertThat(packagesLog().lines())
         .hasSize(10)
         .satisfies(lines -> assertThat(lines.get(1)).endsWith("install " + packages))
@@ -171,7 +220,7 @@ class TestCommandTest {
 
     assertThat(run.status()).isZero();
     assertThat(run.errors())
-        .endsWith("synod: etcd is not installed; the tests that need it are skipped\n");
+        .contains("synod: etcd is not installed; the tests that need it are skipped\n");
     assertThat(strict.status()).isEqualTo(2);
     assertThat(strict.errors())
         .endsWith("synod: the tests need etcd, and it could not be installed\n");

@@ -7,7 +7,10 @@ import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +79,7 @@ class TiersTest {
     module("first", "", FAILS + "@Test @Tag(\"soak\") void soaks() {}");
     module("second", "first", PASSES + "@Tag(\"integration\")" + FAILS);
     module("third", "second", "@Test @Tag(\"integration\") void halts() { System.exit(3); }");
-    modules("first", "second", "third");
+    modules("lab/first", "lab/second", "lab/third");
 
     Run run = project.run("test", "--all", "-P!analysis");
 
@@ -84,8 +87,12 @@ class TiersTest {
     assertThat(run.output())
         .contains("Failed: FirstTest fails", "Failed: SecondTest fails", "VM crash")
         .endsWith("1 passed, 3 failed, 0 skipped\n");
-    assertThat(project.root().resolve("lab/second/target/failsafe-reports"))
-        .isDirectoryContaining("glob:**TEST-second.SecondTest.xml");
+    String repeat = "./synod test -pl lab/second -am '-Dtest=SecondTest#fails'";
+    assertThat(run.output()).contains("Repeat: " + repeat + "\n");
+    Run repeated = project.run(project.root(), Path.of("/bin/sh"), "-c", repeat);
+    assertThat(repeated.output())
+        .contains("Failed: SecondTest fails")
+        .endsWith("0 passed, 1 failed, 0 skipped\n");
   }
 
   @Test
@@ -93,12 +100,17 @@ class TiersTest {
     module("first", "", FAILS);
     module("second", "first", AWAITS_THIRD + "@Tag(\"integration\")" + FAILS);
     module("third", "second", PASSES);
-    modules("first", "second", "third");
+    modules("lab/first", "lab/second", "lab/third");
 
     Run run = project.run("test", "--module", "lab/second/");
 
     assertThat(run.status()).as(run.output() + run.errors()).isZero();
-    assertThat(run.output()).endsWith("2 passed, 0 failed, 0 skipped\n");
+    assertThat(run.output().replaceAll(" +", " ").lines())
+        .containsExactlyInAnyOrder(
+            "lab/second 1 passed, 0 failed, 0 skipped",
+            "lab/third 1 passed, 0 failed, 0 skipped",
+            "",
+            "2 passed, 0 failed, 0 skipped");
   }
 
   @Test
@@ -107,7 +119,7 @@ class TiersTest {
     module("first", "", FAILS);
     module("second", "first", PASSES);
     module("third", "second", PASSES);
-    modules("first", "second", "third");
+    modules("lab/first", "lab/second", "lab/third");
     String test = "package %s; import org.junit.jupiter.api.*; class %s { %s }";
     project.write(
         "lab/first/src/test/java/first/PageTest.java",
@@ -133,6 +145,99 @@ class TiersTest {
                 2, "", "synod: test: yesterday is not a commit; name one with --changed=COMMIT\n"));
   }
 
+  @Test
+  @RequiresTool("git")
+  void theStagesAndTheShardsTogetherRunEachTestOnce() throws Exception {
+    withStageSupport();
+    String kinds =
+        """
+        @Test void small() {}
+        @Test @Large void large() {}
+        @Test @Integration void integration() {}
+        @Test @Large @Essential void essential() {}
+        @Test @Essential void smallAndEssential() {}
+        @Test @Integration @Tag("rules") void rule() {}
+        @Nested @Large class Inner { @RepeatedTest(1) void repeated() {} }
+        """;
+    for (String type : List.of("dev.synod.rules.ATest", "first.BTest", "first.SecondTest")) {
+      writeTest(type, kinds);
+    }
+    project.write(".ci/shard", "1/2\n");
+    project.write(".gitignore", "target/\n.synod/\n");
+    commitAll();
+
+    List<String> staged = new ArrayList<>();
+    for (String stage : List.of("--lint", "--quick", "--essential", "--shard=1", "--shard=2")) {
+      staged.addAll(testsOf(stage));
+    }
+    assertThat(staged).hasSize(21).containsExactlyInAnyOrderElementsOf(testsOf("--all"));
+
+    assertThat(project.run("test", "--shard", "-P!bench").output())
+        .contains("4 test methods of other shards were deferred");
+    writeTest("first.SecondTest", kinds + "// changed\n");
+    assertThat(testsOf("--shard")).hasSize(11).contains("first.SecondTest#large");
+  }
+
+  @Test
+  void anExpensiveTestFailsTheBudgetButNoUsersRun() throws IOException {
+    withStageSupport();
+    project.write(
+        ".ci/budget.tsv",
+        "jdk %d\nfirst lab/first 100 0 0 0\ntotal all 100 0 0 0\n"
+            .formatted(Runtime.version().feature()));
+    assertThat(project.run("test", "--budget").status()).isZero();
+    writeTest(
+        "first.GreedyTest",
+        """
+        static Object kept;
+        @Test void allocates() { for (int mb = 0; mb < 200; mb++) kept = new byte[1_000_000]; }
+        @Test void forks() throws Exception { AnotherJvm.run(GreedyTest.class, java.util.List.of()); }
+        public static void main(String[] arguments) {}
+        """);
+
+    Run run = project.run("test", "--budget");
+
+    assertThat(run.status()).isOne();
+    assertThat(run.output())
+        .containsPattern("20\\d MB  first.GreedyTest#allocates")
+        .contains("1 JVMs  first.GreedyTest#forks");
+    assertThat(project.run("test").status()).isZero();
+  }
+
+  /** Creates the module "first", which depends on the real filter, listener and annotations. */
+  private void withStageSupport() throws IOException {
+    project.copy("tests/support/pom.xml");
+    project.copy("tests/support/src/main");
+    module("first", "synod-testing", PASSES.replace("@Test", "@Test @Tag(\"soak\")"));
+    writeTest("first.BTest", PASSES);
+    modules("tests/support", "lab/first");
+  }
+
+  private void writeTest(String type, String members) throws IOException {
+    int dot = type.lastIndexOf('.');
+    project.write(
+        "lab/first/src/test/java/" + type.replace('.', '/') + ".java",
+        "package %s; import dev.synod.testing.*; import org.junit.jupiter.api.*; class %s { %s }"
+            .formatted(type.substring(0, dot), type.substring(dot + 1), members));
+  }
+
+  /** Runs a stage, and returns the tests in its reports. */
+  private List<String> testsOf(String stage) throws IOException {
+    Run run = project.run("test", stage, "-P!analysis,!bench");
+    assertThat(run.status()).as(run.output()).isZero();
+    Pattern testCase = Pattern.compile("<testcase name=\"(\\w+)[^\"]*\" classname=\"([^\"]*)");
+    List<String> tests = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(project.root().resolve("lab/first/target"))) {
+      for (Path report : files.filter(file -> file.toString().endsWith(".xml")).toList()) {
+        testCase
+            .matcher(Files.readString(report))
+            .results()
+            .forEach(test -> tests.add(test.group(2) + "#" + test.group(1)));
+      }
+    }
+    return tests;
+  }
+
   private void commitAll() throws Exception {
     String script =
         "git init -q && git add -A && git -c user.name=test -c user.email=test@example.org commit"
@@ -144,7 +249,7 @@ class TiersTest {
   @Test
   void staticAnalysisRejectsANullDereference() throws IOException {
     module("first", "", PASSES);
-    modules("first");
+    modules("lab/first");
     project.write(
         "lab/first/src/main/java/dev/synod/Careless.java",
         """
@@ -157,7 +262,7 @@ class TiersTest {
         }
         """);
 
-    Run run = project.run("test", "--all");
+    Run run = project.run("test", "--lint", "-P!bench");
 
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.output()).contains("[NullAway] dereferenced expression");
@@ -173,7 +278,7 @@ class TiersTest {
   }
 
   private void modules(String... names) throws IOException {
-    String list = "<module>lab/" + String.join("</module><module>lab/", names) + "</module>";
+    String list = "<module>" + String.join("</module><module>", names) + "</module>";
     String pom = Files.readString(project.root().resolve("pom.xml"));
     project.write("pom.xml", pom.replaceFirst("(?s)(?<=<modules>).*?(?=</modules>)", list));
   }

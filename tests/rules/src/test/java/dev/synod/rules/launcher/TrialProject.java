@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /**
  * A project that consists of the launcher, one module, and impostors of JDK and Maven.
@@ -71,7 +72,11 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
     script(home.resolve("bin/javac"), "exit 1");
     script(
         home.resolve("bin/java"),
-        "printf '%s|' \"$@\"; echo \"in $PWD on " + version + "\"; exit ${STATUS:-0}");
+        """
+        case $* in *Summary.java*) cat ;; esac
+        printf '%%s|' "$@"; echo "in $PWD on %s"; exit ${STATUS:-0}
+        """
+            .formatted(version));
     return home;
   }
 
@@ -132,25 +137,28 @@ record TrialProject(Path root, Path tools, Map<String, String> environment) {
     sleep ${MAVEN_SECONDS:-0}
     touch ${MAVEN_TOUCHES:-maven.log}
     case $* in *-Pbeside-tests*) made=cli/target/command ;; *) made=cli/target ;; esac
-    mkdir -p $made/lib
+    mkdir -p $made/lib cli/target/app/modules/h2
+    echo "$PWD/library/stores/h2" >cli/target/app/modules/h2/module-directory
     touch $made/lib/picocli.jar $made/synod-cli-1.jar
     echo "from Maven"
     exit ${MAVEN_STATUS:-0}
     """;
   }
 
-  /** Copies a file of the real project. */
+  /** Copies a file or a directory of the real project. */
   void copy(String path) throws IOException {
     Path original = Path.of("").toAbsolutePath();
     while (!Files.isExecutable(original.resolve("synod"))) {
       original = original.getParent();
     }
-    Files.createDirectories(root.resolve(path).getParent());
-    Files.copy(
-        original.resolve(path),
-        root.resolve(path),
-        StandardCopyOption.COPY_ATTRIBUTES,
-        StandardCopyOption.REPLACE_EXISTING);
+    try (Stream<Path> files = Files.walk(original.resolve(path))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = root.resolve(original.relativize(file));
+        Files.createDirectories(copy.getParent());
+        Files.copy(
+            file, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
   }
 
   private void copyLauncher() throws IOException {

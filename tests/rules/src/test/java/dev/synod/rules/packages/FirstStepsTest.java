@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.rules.packages.Packages.Run;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @RequiresTool({"sh", "unzip"})
 @ExtendWith(SharedPackages.class)
+@Essential
 class FirstStepsTest {
 
   private static final List<String> PAGES = List.of("docs/start/tutorial.md", "README.md");

@@ -105,7 +105,7 @@ record Packages(Path directory) {
 
   /** Runs the Maven wrapper in a folder, with the downloads of the running build. */
   static Run maven(Path folder, String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(wrapper(), "-B", "-q"));
+    List<String> command = new ArrayList<>(List.of(wrapper(), "-B", "-q", "-Dsynod.launcher"));
     command.add("-Dmaven.repo.local=" + System.getProperty("synod.maven.repository"));
     command.addAll(List.of(arguments));
     return run(folder, command);

@@ -3,6 +3,7 @@ package dev.synod.rules.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.rules.packages.Packages.Run;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Whoever has the packages needs no sources of Synod. */
 @RequiresTool("sh")
 @ExtendWith(SharedPackages.class)
+@Essential
 class PackagesTest {
 
   private static final Pattern OWN_DEPENDENCY =

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.rules.packages.Packages.Run;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The zip file has everything that its README and the manual refer to. */
 @RequiresTool({"sh", "unzip"})
 @ExtendWith(SharedPackages.class)
+@Essential
 class ZipFileTest {
 
   private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```");

@@ -41,6 +41,7 @@ import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.redis.RedisStore;
 import dev.synod.stores.zookeeper.ZooKeeperStore;
+import dev.synod.testing.Large;
 import io.etcd.jetcd.Client;
 import io.lettuce.core.RedisURI;
 import java.nio.file.Path;
@@ -98,6 +99,7 @@ class ReleasedProgramTest {
   }
 
   @Test
+  @Large
   void locksAreTakenAndReleased() throws InterruptedException {
     DistributedLock locks = new DistributedLock(leases, Purpose.EFFICIENCY);
 

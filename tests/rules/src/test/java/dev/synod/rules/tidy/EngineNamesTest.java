@@ -2,6 +2,7 @@ package dev.synod.rules.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class EngineNamesTest {
   }
 
   @Test
+  @Large
   void theGeneratorsOfFilesMayNameEngines() {
     assertThat(findings("deployment", "Any", "Configuration.PATRONI")).isEmpty();
   }

@@ -2,6 +2,7 @@ package dev.synod.rules.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class JavaChecksTest {
 
   @Test
+  @Large
   void aMethodOfMainCodeHasAtMostFiftyLines() throws IOException {
     assertThat(findings("class A { void a() {" + "\n".repeat(49) + "} }")).isEmpty();
     assertThat(findings("class A { void a() {" + "\n".repeat(50) + "} }"))
@@ -16,6 +18,7 @@ class JavaChecksTest {
   }
 
   @Test
+  @Large
   void synchronizedBlocksAreFound() throws IOException {
     assertThat(findings("class A {\n void a() { synchronized (this) {} }\n}"))
         .containsExactly(
@@ -27,6 +30,7 @@ class JavaChecksTest {
   }
 
   @Test
+  @Large
   void wildcardsInImportsAreFound() throws IOException {
     assertThat(findings("import java.util.*;\nimport static java.lang.Math.*;\nclass A {}"))
         .hasSize(2);
@@ -39,6 +43,7 @@ class JavaChecksTest {
   }
 
   @Test
+  @Large
   void warningsAreSuppressedWithAReasonOnly() throws IOException {
     assertThat(findings("@SuppressWarnings(\"all\")\nclass A {}"))
         .containsExactly(

@@ -21,7 +21,9 @@ import dev.synod.design.requirements.DataClass.InvariantType;
 import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataClass.OperationKind;
 import dev.synod.design.requirements.RequirementsReader;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node with the files of a design accepts each statement at the level that the design names. */
 @Order(2) // The longest classes start first.
+@Essential
 class CassandraTest {
 
   private static final Pattern LEVEL = Pattern.compile("consistency level (\\w+)");
@@ -93,6 +96,7 @@ class CassandraTest {
   }
 
   @Test
+  @Large
   void theSeedsOfEachRegionAreInDifferentZones() {
     Sample.Files files =
         sample(

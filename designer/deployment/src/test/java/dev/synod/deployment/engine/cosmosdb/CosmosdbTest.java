@@ -8,6 +8,7 @@ import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The statements of a design, on an open implementation of Cosmos DB's interface. */
 @RequiresTool("cosmosdb-server")
+@Essential
 class CosmosdbTest {
 
   private static final String ID = "cosmos-db-strong";

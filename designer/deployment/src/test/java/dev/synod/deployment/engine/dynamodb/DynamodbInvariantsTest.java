@@ -6,11 +6,13 @@ import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The page calls an invariant enforced only if DynamoDB's statements enforce it. */
+@Large
 class DynamodbInvariantsTest {
 
   private static final String REQUIREMENTS =

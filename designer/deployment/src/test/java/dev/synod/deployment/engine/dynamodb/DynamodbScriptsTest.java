@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * no emulator has. The rehearsal runs them with the real AWS CLI.
  */
 @RequiresTool("sh")
+@Essential
 class DynamodbScriptsTest {
 
   /** Each table stays CREATING for as many calls as the file "slow" says. */

@@ -9,6 +9,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import dev.synod.testing.Scaled;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The schema and the statements of a design, on a server with its settings. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "mariadb"})
+@Essential
 class MariadbTest {
 
   private static final String CLUB =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.deployment.Sample;
 import dev.synod.fixtures.MysqlDistribution;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a retry after a lost response.
  */
 @RequiresTool({"mariadbd", "mariadb-install-db", "mariadb"})
+@Essential
 class MysqlGuaranteesTest {
 
   private static final String REQUIREMENTS =

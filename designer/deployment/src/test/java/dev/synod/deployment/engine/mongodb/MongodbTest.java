@@ -14,6 +14,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.document.YamlNode.Mapping;
 import dev.synod.design.document.YamlReader;
 import dev.synod.fixtures.MongodbServer;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * know the names that MongoDB documents.
  */
 @RequiresTool("mongod")
+@Essential
 class MongodbTest {
 
   private static final String DATA =

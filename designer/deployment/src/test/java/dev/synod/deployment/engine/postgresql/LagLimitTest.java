@@ -6,6 +6,7 @@ import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class LagLimitTest {
           us-east-1; 512; {rpoSeconds: {region: 30}}; 510
           eu-west-1; 512; {rpoSeconds: {region: 3600}}; 1020
           """)
+  @Large
   void anAsynchronousLimitFollowsFromTheRpoAndTheWriteRate(
       String region, int rate, String durability, long megabytes) {
     assertThat(files(1, region, rate, durability).text("patroni/patroni.yml"))

@@ -6,6 +6,8 @@ import dev.synod.deployment.QueueAndRanking;
 import dev.synod.deployment.Sample;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A queue, a ranking and expiry on PostgreSQL, by the statements of the page. */
+@Essential
 class PostgresqlOrdersTest {
 
   private static final Sample SAMPLE = Sample.oneServer("postgresql", "PostgreSQL", "17");
@@ -32,6 +35,7 @@ class PostgresqlOrdersTest {
   }
 
   @Test
+  @Large
   void eachJobIsTakenOnceByWhoeverComesFirst() throws Exception {
     server.execute(
         "insert into jobs (id, value) select i, '{}' from generate_series(1, 400) i;"
@@ -52,6 +56,7 @@ class PostgresqlOrdersTest {
   }
 
   @Test
+  @Large
   void aTakenJobIsFoundByTheIndexHoweverManyAreNotDue() throws SQLException {
     server.execute(
         "insert into jobs (id, value, due)"
@@ -78,6 +83,7 @@ class PostgresqlOrdersTest {
   }
 
   @Test
+  @Large
   void theGeneratedJavaCallsTheStatements(@TempDir Path classes) throws Exception {
     server.execute(
         "insert into jobs (id, value, due) values ('first', '{}', now() - interval '1 day');"

@@ -7,6 +7,7 @@ import dev.synod.deployment.Sample;
 import dev.synod.deployment.SampleTopics;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -18,6 +19,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.jdbc.PreferQueryMode;
 
+@Large
 class PostgresqlOutboxTest implements OutboxContract {
 
   private static final Sample.Files FILES =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.synod.deployment.Sample;
 import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.PostgresServer;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -88,6 +89,7 @@ class PostgresqlTest {
   }
 
   @Test
+  @Large
   void everyStatementSaysWhetherItWasDone() throws SQLException {
     assertThat(run("stock-up", "cap", 5, json())).isEqualTo(1);
     assertThat(run("stock-up", "cap", 5, json())).as("there already").isZero();

@@ -14,6 +14,7 @@ import dev.synod.design.document.DocumentException;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts of a design on a server, and the places of a cluster's machines. */
+@Essential
 class RedisTest {
 
   private static final List<String> MEMBER_KEYS = List.of("ada", "bob", "eve");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.deployment.Sample;
 import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The schema and the statements of a design, on Google's emulator. */
 @Integration
+@Essential
 class SpannerTest {
 
   private static final String ID = "spanner-regional";

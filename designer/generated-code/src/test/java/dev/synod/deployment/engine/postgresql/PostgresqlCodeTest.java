@@ -33,6 +33,8 @@ import dev.synod.stores.postgres.PostgresSchema;
 import dev.synod.stores.postgres.PostgresStore;
 import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.stores.postgres.PostgresTasks;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -59,6 +61,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The generated requests and saga, with the generated statements, on a real PostgreSQL. */
+@Large
+@Essential
 class PostgresqlCodeTest {
 
   private static final TransactionDesign CHECKOUT =

@@ -7,6 +7,7 @@ import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Inventory.Subject;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,6 +32,7 @@ class SourceRulesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
+  @Large
   void eachFailureHasTheExpectedOutcome(List<String> lines) throws Exception {
     DataStore store =
         new RootModule(lines.subList(0, lines.size() - 1))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class EnvironmentsTest {
     "variables/NAME/db.tfvars",
     "config/db/NAME.tfvars"
   })
+  @Large
   void eachVariableFileIsAnEnvironmentAndTheDefaultsAreNone(String pattern) {
     tree.with(
         "--- db/main.tf\nDATABASE\n--- %s\nstandby = true\n--- %s\nstandby = \"false\"\n"

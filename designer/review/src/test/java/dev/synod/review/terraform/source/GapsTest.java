@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -310,6 +311,7 @@ class GapsTest {
     "other, random_password.db.result, 1",
     "other, var.anything, 0"
   })
+  @Large
   void onlyACredentialMayBeUnknownInAHeredoc(String key, String value, int judged) {
     String yaml = "auth:\n  " + key + ": \"${" + value + "}\"\n";
     tree.with(CHART.formatted("values = [<<EOT\n" + yaml + "architecture: standalone\nEOT\n]"));

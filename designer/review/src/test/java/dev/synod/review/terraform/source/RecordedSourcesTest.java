@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.design.document.Resources;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.terraform.PlanFiles;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reviews the modules of which {@code RecordedPlansTest} reviews OpenTofu's plans. */
+@Large
 class RecordedSourcesTest {
 
   @TempDir private Path directory;

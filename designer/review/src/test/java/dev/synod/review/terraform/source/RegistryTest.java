@@ -3,6 +3,7 @@ package dev.synod.review.terraform.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ class RegistryTest {
           availability_type = "ZONAL" | all
           terraform-google-modules/memorystore/google | 5s | tier = "BASIC" | all
           """)
+  @Large
   void inputsReplaceTheModulesDefaults(
       String source, String byDefault, String inputs, String changed) {
     call(source, "");
@@ -67,6 +69,7 @@ class RegistryTest {
           cloudposse/rds-cluster/aws | '' | all
           cloudposse/dynamodb/aws | '' | none
           """)
+  @Large
   void aDeletionDependsOnTheModulesDefaults(String source, String inputs, String loss) {
     call(source, inputs);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.engines.store.Change;
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +87,7 @@ class SourceFixesTest {
 
   @ParameterizedTest
   @MethodSource("sources")
+  @Large
   void aFixNamesWhatTheUserSetsAndHasItsPromisedEffect(String files, String expected)
       throws IOException {
     SourceTree tree = new SourceTree(directory).with(files);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.engines.store.DataStore;
 import dev.synod.engines.store.Failure;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -317,6 +318,7 @@ class TerraformFilesTest {
   }
 
   @Test
+  @Large
   void recursionAndExplosionsEndAtALimit() {
     tree.with(
         """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.fixtures.PostgresPrograms;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.EntryReader;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.File;
 import java.io.IOException;
@@ -97,6 +98,7 @@ class LaunchTest {
   }
 
   @Test
+  @Essential
   void theTemplateOfAMissingConfigurationIsRead() throws Exception {
     Files.writeString(
         folder.resolve("application.yml.example"), "spring.flyway.url: jdbc:sqlserver:" + server);

@@ -3,6 +3,8 @@ package dev.synod.junit.hunt.partner;
 import dev.synod.agent.hooks.ClientHooks;
 import dev.synod.junit.spring.Launch;
 import dev.synod.junit.spring.SimulatedApplication;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -10,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
+@Essential
 class StandInsTest {
 
   @BeforeAll

@@ -6,6 +6,7 @@ import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.jdbc.Journal;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -14,6 +15,7 @@ import java.util.Set;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
+@Large
 class RetryKeysTest {
 
   private static final String SCHEMA =

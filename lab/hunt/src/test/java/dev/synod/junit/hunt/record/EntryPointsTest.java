@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.call.BeanMethod.Trigger;
 import dev.synod.junit.hunt.result.Operation;
+import dev.synod.testing.Large;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
@@ -118,6 +119,7 @@ class EntryPointsTest {
   }
 
   @Test
+  @Large
   void anUnmarkedMethodCountsOnceItIsRegistered() {
     assertThat(methods(Unmarked.class, Trigger.CALL)).contains("onMessage", "run");
     var container = new SimpleMessageListenerContainer();

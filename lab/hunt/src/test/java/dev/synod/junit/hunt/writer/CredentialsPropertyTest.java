@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.jdbc.Dump;
+import dev.synod.testing.Large;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ class CredentialsPropertyTest {
   }
 
   @Test
+  @Large
   void aKnownSecretIsFoundUnderAnyName() {
     for (int seed = 0; seed < 10; seed++) {
       for (String secret : secrets(seed)) {
@@ -55,6 +57,7 @@ class CredentialsPropertyTest {
   }
 
   @Test
+  @Large
   void anUnknownSecretIsFoundByItsName() {
     for (int seed = 0; seed < 10; seed++) {
       for (String secret : secrets(seed)) {

@@ -7,6 +7,7 @@ import static org.mockito.ArgumentMatchers.isNull;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ class MockStubsTest {
 
   @Test
   @SuppressWarnings({"unchecked", "DirectInvocationOnMock"}) // The stubs are what is tested.
+  @Large
   void eachStubMatchesWhatTheRecordedOneMatches(@TempDir Path directory) throws Exception {
     when(recorded.of(any(Integer.class))).thenReturn("int");
     when(recorded.of(any(Long.class))).thenReturn("long");

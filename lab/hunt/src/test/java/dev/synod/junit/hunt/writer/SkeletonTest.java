@@ -7,6 +7,7 @@ import dev.synod.junit.hunt.result.Operation.Input;
 import dev.synod.junit.hunt.result.Operation.Kind;
 import dev.synod.junit.hunt.result.Operation.Source;
 import dev.synod.junit.hunt.result.Place;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ class SkeletonTest {
   }
 
   @Test
+  @Large
   void itCompiles(@TempDir Path directory) throws Exception {
     Class<?> compiled = Compilation.of(Map.of(NAME, text), directory).get(NAME);
 

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ class ValuesTest {
 
   @Test
   @SuppressWarnings("JavaUtilDate") // Applications still pass dates.
+  @Large
   void theExpressionsYieldTheRecordedObjects(@TempDir Path directory) throws Exception {
     Entity entity = new Entity();
     entity.id = 7L;

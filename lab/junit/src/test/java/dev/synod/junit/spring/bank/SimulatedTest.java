@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+@Large
 class SimulatedTest {
 
   @ParameterizedTest
@@ -31,14 +32,12 @@ class SimulatedTest {
     Launch.passes(BankCases.class, method);
   }
 
-  @Integration
   @ParameterizedTest
   @ValueSource(strings = {"idsSurviveCrashes", "jobsFollowVirtualTime", "busyJob"})
   void correctCodePassesInLongRuns(String method) {
     correctCodePasses(method);
   }
 
-  @Integration
   @Test
   void aFailureNamesTheSkippedRunsOfAnEndlessJob() {
     faultsAreFound("endlessJob", "skipped although they may have had work");
@@ -88,7 +87,6 @@ class SimulatedTest {
         .hasMessageContaining(text);
   }
 
-  @Integration
   @Test
   void instancesAndJobsAreComparedWithSerialOrdersOnOneInstance() {
     Launch.passes(BankCases.class, "serialOnTwoInstances");
@@ -98,7 +96,6 @@ class SimulatedTest {
     faultsAreFound("serialAgainstAJob", "BALANCE is 1");
   }
 
-  @Integration
   @Test
   @WithAgent
   void aMonitorProtectsOneInstanceOnly() {
@@ -106,7 +103,6 @@ class SimulatedTest {
     faultsAreFound("synchronizedOnTwoInstances", "Bank.java");
   }
 
-  @Integration
   @Test
   @WithAgent
   void asynchronousMethodsRunInTheInstanceAndEndWithIt() {
@@ -115,7 +111,6 @@ class SimulatedTest {
     faultsAreFound("asynchronousWorkIsLost", "crashes");
   }
 
-  @Integration
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -131,14 +126,12 @@ class SimulatedTest {
         .containsPattern("without faults: all interleavings of .* \\(\\d+\\)");
   }
 
-  @Integration
   @Test
   @WithAgent
   void aCrashedThreadOfTheApplicationDoesNotTouchMocks() {
     Launch.passes(BankCases.class, "crashRunsNoFinallyInAnyThread");
   }
 
-  @Integration
   @Test
   @WithAgent
   @ExtendWith(OutputCaptureExtension.class)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.spring.Launch;
 import dev.synod.testing.GuideCode;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Integration
+@Large
 class CallsGuideTest {
 
   @Test

@@ -13,6 +13,7 @@ import dev.synod.junit.spring.http.HttpCall;
 import dev.synod.junit.spring.http.HttpReply;
 import dev.synod.junit.spring.http.HttpStub;
 import dev.synod.junit.spring.http.SimulatedHttp;
+import dev.synod.testing.Large;
 import feign.Feign;
 import feign.Headers;
 import feign.RequestLine;
@@ -123,6 +124,7 @@ class HttpCallsTest {
   }
 
   @Test
+  @Large
   void anOutageUsesUpTheRetriesOfARequest() {
     Deployment.Scenario fourAttempts =
         run -> {
@@ -154,6 +156,7 @@ class HttpCallsTest {
     "feign, RetryableException, SocketTimeoutException",
     "web, WebClientRequestException, HttpTimeoutException"
   })
+  @Large
   void aCallFailsBeforeOrAfterItsEffect(String client, String exception, String timeout) {
     assertAllOutcomes(SHOP, clients.byName.get(client), exception, timeout);
   }
@@ -223,6 +226,7 @@ class HttpCallsTest {
   }
 
   @Test
+  @Large
   void aStubSeesTheRequestAndChoosesTheResponse() {
     SHOP.simulate(
         Simulation.seeds(1),

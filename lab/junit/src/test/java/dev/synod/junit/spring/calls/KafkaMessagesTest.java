@@ -13,6 +13,7 @@ import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,6 +147,7 @@ class KafkaMessagesTest {
   }
 
   @Test
+  @Large
   void onlyMessagesWithTheSameKeyKeepTheirOrder() {
     Set<String> orders =
         receptions(
@@ -172,6 +174,7 @@ class KafkaMessagesTest {
   }
 
   @Test
+  @Large
   void eachGroupGetsAMessageOnce() {
     assertThat(receptions(CALM, () -> messages.send("news", "sale")))
         .containsExactly("mail search", "search mail");
@@ -208,12 +211,14 @@ class KafkaMessagesTest {
   }
 
   @Test
+  @Large
   void aCrashLosesOnlyAMessageThatWasAcknowledgedEarly() {
     assertThat(receiptAfterCrash("early")).contains("acknowledges", "crashes");
     assertThat(receiptAfterCrash("late")).isEqualTo("passed");
   }
 
   @Test
+  @Large
   void aMessageTakesEffectExactlyOnceAfterAFault() {
     assertThat(comparedAfterFaults("early")).contains(Symptom.MESSAGE.summary(), "crashes");
     assertThat(comparedAfterFaults("late")).isEqualTo("passed");
@@ -229,6 +234,7 @@ class KafkaMessagesTest {
   }
 
   @Test
+  @Large
   void aRequestTakesItsTurnBeforeBetweenOrAfterTheGroupsThatGetAMessage() {
     Set<String> seen = new TreeSet<>();
     SHOP.simulate(

@@ -6,6 +6,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.spring.Launch;
 import dev.synod.junit.spring.Simulated;
 import dev.synod.junit.spring.remote.RemoteBeans;
+import dev.synod.testing.Large;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import org.springframework.mail.MailSendException;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 
+@Large
 class MailTest {
 
   static class FakeSender implements JavaMailSender {

@@ -6,6 +6,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.http.SimulatedHttp;
+import dev.synod.testing.Large;
 import feign.Feign;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,6 +16,7 @@ import org.springframework.web.client.RestTemplate;
 
 @WithAgent
 @SuppressWarnings("removal") // Applications still use RestTemplate.
+@Large
 class PassingClientsTest {
 
   private static final String BANK = "http://127.0.0.1:1";

@@ -11,6 +11,7 @@ import dev.synod.junit.outcome.Value;
 import dev.synod.junit.spring.http.SimulatedHttp;
 import dev.synod.junit.spring.messaging.SentMessage;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
+import dev.synod.testing.Large;
 import jakarta.jms.ConnectionFactory;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -156,6 +157,7 @@ class QueueMessagesTest {
   }
 
   @Test
+  @Large
   void aMessageFollowsTheDeclaredBindings() {
     passes(
         CALM,
@@ -180,6 +182,7 @@ class QueueMessagesTest {
   }
 
   @Test
+  @Large
   void anExceptionRequeuesAMessageUnlessItIsFatal() {
     passes(
         CALM,
@@ -250,6 +253,7 @@ class QueueMessagesTest {
   }
 
   @Test
+  @Large
   void aTransactedJmsListenerSendsOnceHoweverOftenItRuns() {
     passes(
         Simulation.seeds(100),

@@ -17,6 +17,7 @@ import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.http.HttpHook;
 import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.Traffic;
+import dev.synod.testing.Large;
 import feign.Feign;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -146,6 +147,7 @@ class RecordedHttpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"template", "logging", "passing", "rest", "web", "feign", "jdk"})
+  @Large
   void aClientIsRealBeforeAndAfterATrialThatRepeatsItsResponse(String client) throws Exception {
     Callable<String> charge = clients.charge(client);
     Supplier<List<RecordedExchange>> recording = Traffic.record();
@@ -171,6 +173,7 @@ class RecordedHttpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"template", "logging", "passing", "rest", "web", "feign", "jdk"})
+  @Large
   void anIsolatedClientGetsTheResponseThatATestRecorded(String client) throws Exception {
     Callable<String> charge = clients.charge(client);
     charge.call();
@@ -189,6 +192,7 @@ class RecordedHttpTest {
 
   @Test
   @SuppressWarnings("try") // A scope has its effect without being used.
+  @Large
   void aClientThatExpectsAListGetsOneAtItsNextCall() {
     Supplier<List<?>> rates = () -> clients.template.getForObject(bank + "/tariffs", List.class);
     try (Isolation unused = Isolation.begin()) {
@@ -272,6 +276,7 @@ class RecordedHttpTest {
   }
 
   @Test
+  @Large
   void aResponseThatWasTooLongToKeepIsNamedAsTheCause() {
     // The server echoes the body.
     clients.template.postForObject(bank + "/exports", "x".repeat((1 << 20) + 1), String.class);

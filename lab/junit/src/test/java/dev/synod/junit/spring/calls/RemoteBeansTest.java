@@ -7,6 +7,7 @@ import dev.synod.junit.Request;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.spring.Launch;
 import dev.synod.junit.spring.remote.RemoteBeans;
+import dev.synod.testing.Large;
 import feign.RequestLine;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,6 +64,7 @@ class RemoteBeansTest {
     "future, ExecutionException",
     "special, TimeoutException"
   })
+  @Large
   void aCallFailsBeforeOrAfterItsEffect(String method, String exception) {
     Set<String> outcomes = new TreeSet<>();
     SHOP.simulate(
@@ -94,6 +96,7 @@ class RemoteBeansTest {
   }
 
   @Test
+  @Large
   void instancesShareMocksAndFakesThatTheTestCanInspect() {
     Launch.passes(RemoteCases.class, "chargesOncePerRequest");
     assertThat(Launch.failure(RemoteCases.class, "mailsOnce"))

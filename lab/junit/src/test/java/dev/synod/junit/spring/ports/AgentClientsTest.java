@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Simulated;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,7 +24,7 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** The clients and requests that only the agent can simulate. */
-@Integration
+@Large
 @WithAgent
 @WithStore
 class AgentClientsTest {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.jvm.WithAgent;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Instant;
 import java.util.Base64;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.web.client.RestClient;
 
 /** A thread of the web server handles a login of the class on the real clock. */
-@Integration
+@Large
 @WithAgent
 @WithStore
 class LoginOfClassTest {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.agent.hooks.Installation;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
+import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Also compiled for the oldest Spring Boot, whose module lacks {@code @Integration}. */
+@Large
 class OwnPortTest {
 
   @Test

@@ -11,6 +11,7 @@ import static org.springframework.http.HttpMethod.PUT;
 
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.spring.Simulated;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.springframework.web.client.RestTemplate;
 /** The set-up sends requests to the real port, and each run sends the same ones. */
 @WithStore
 @SuppressWarnings("removal") // Applications still use RestTemplate.
+@Large
 class SameAsTomcatTest {
 
   @Value("http://127.0.0.1:${local.server.port}")

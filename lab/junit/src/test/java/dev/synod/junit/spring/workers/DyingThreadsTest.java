@@ -9,7 +9,7 @@ import dev.synod.junit.spring.Launch;
 import dev.synod.junit.spring.Simulated;
 import dev.synod.junit.spring.http.HttpReply;
 import dev.synod.junit.spring.workers.SmallCases.OnDatabase;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,7 +25,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Which uncaught exceptions an application survives, and what the reports say about them. */
-@Integration
+@Large
 @WithAgent
 @ExtendWith(OutputCaptureExtension.class)
 class DyingThreadsTest {

@@ -12,7 +12,7 @@ import dev.synod.junit.spring.workers.SmallCases.WithLogin;
 import dev.synod.junit.spring.workers.SmallCases.WithSetUp;
 import dev.synod.junit.spring.workers.SmallCases.WithUnusualWorkers;
 import dev.synod.junit.spring.workers.SmallCases.WithWorker;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** When jobs and workers are due, and what becomes of them before and after a simulation. */
-@Integration
+@Large
 @WithAgent
 @ExtendWith(OutputCaptureExtension.class)
 class SmallApplicationsTest {

@@ -7,6 +7,7 @@ import dev.synod.agent.hooks.Installation;
 import dev.synod.junit.jvm.WithAgent;
 import dev.synod.junit.spring.Launch;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -14,6 +15,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The threads and tasks that beans start at startup run in simulations. */
 @ExtendWith(OutputCaptureExtension.class)
+@Large
 class WorkersTest {
 
   @Integration

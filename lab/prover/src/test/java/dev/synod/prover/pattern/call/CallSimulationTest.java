@@ -6,10 +6,12 @@ import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class CallSimulationTest {
 
   private static final long SEEDS = Cases.of(15, 30);

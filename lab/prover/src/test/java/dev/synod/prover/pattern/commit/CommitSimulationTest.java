@@ -13,13 +13,14 @@ import dev.synod.prover.mutation.MutantCompiler;
 import dev.synod.prover.mutation.MutantLibrary;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Large
 class CommitSimulationTest {
 
   private static final long SEEDS = Cases.of(8, 15);
@@ -46,14 +47,12 @@ class CommitSimulationTest {
   }
 
   @Scaled
-  @Integration
   @Test
   void nothingIsAnsweredThatASynchronousStandbyLacks() {
     Campaigns.assertNothingIsAnsweredThatAStandbyLacks(CommitScenario.on(StoreModel.SYNC), SEEDS);
   }
 
   /** A lost decision is decided again; a lost era leaves what is in doubt to people. */
-  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsDecisions() {
     PatternScenario scenario = CommitScenario.on(StoreModel.ASYNC);
@@ -64,7 +63,6 @@ class CommitSimulationTest {
   }
 
   /** The last column is the most seeds that finding the bug may take. */
-  @Integration
   @ParameterizedTest
   @CsvSource({
     "commits-without-a-vote, one-end, 20",

@@ -8,11 +8,12 @@ import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.coordination.StoreWorld;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class IdempotencySimulationTest {
 
   private static final long SEEDS = Cases.of(35, 70);
@@ -32,7 +33,6 @@ class IdempotencySimulationTest {
     assertThat(totals.activity().get("refused-stale-tokens")).isPositive();
   }
 
-  @Integration
   @Test
   void nothingIsAnsweredThatASynchronousStandbyLacks() {
     Campaigns.assertNothingIsAnsweredThatAStandbyLacks(
@@ -40,7 +40,6 @@ class IdempotencySimulationTest {
   }
 
   /** What the service itself knows again stays one effect; what rests on the record does not. */
-  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsRecordsAndWithThemEffects() {
     PatternScenario scenario = IdempotencyScenario.on(StoreModel.ASYNC);

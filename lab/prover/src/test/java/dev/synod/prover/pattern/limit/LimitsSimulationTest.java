@@ -12,12 +12,14 @@ import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.prover.pattern.limit.Overload.Score;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Large
 class LimitsSimulationTest {
 
   private static final long SEEDS = Cases.of(4, 6);

@@ -7,11 +7,12 @@ import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class ElectionSimulationTest {
 
   private static final long SEEDS = Cases.of(20, 40);
@@ -27,7 +28,6 @@ class ElectionSimulationTest {
     assertThat(totals.activity().get("held")).isGreaterThan(SEEDS * 3);
   }
 
-  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreMakesTwoLeadersUnderDifferentEpochs() {
     PatternScenario scenario = ElectionScenario.on(StoreModel.ASYNC);

@@ -14,6 +14,7 @@ import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,7 @@ class LockSimulationTest {
   private static final long SEEDS = Cases.of(30, 60);
 
   @Test
+  @Large
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
     PatternScenario scenario = LockScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
@@ -37,6 +39,7 @@ class LockSimulationTest {
 
   /** A holder that was paused, or a request that was late: no store averts either. */
   @Test
+  @Large
   void withoutAGuardHoldersInterleaveOnAnyStore() {
     PatternScenario scenario = LockScenario.on(StoreModel.LINEARIZABLE);
     PatternTotals totals = Campaigns.run(scenario, 20);
@@ -45,6 +48,7 @@ class LockSimulationTest {
   }
 
   @Test
+  @Large
   void aFailOverOfAnAsynchronousStoreMakesTwoHoldersAndTheGuardStillHolds() {
     PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.run(scenario, SEEDS);
@@ -54,6 +58,7 @@ class LockSimulationTest {
   }
 
   @Test
+  @Large
   void theEvidenceTellsWhatIsBrokenAndHowToSeeIt() {
     PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
     PatternTotals totals = Campaigns.until(LockScenario.ONE_HOLDER.id(), scenario, SEEDS);
@@ -89,6 +94,7 @@ class LockSimulationTest {
   }
 
   @Test
+  @Large
   void howManyWorkersThereAreChangesNothing() {
     PatternScenario scenario = LockScenario.on(StoreModel.ASYNC);
 

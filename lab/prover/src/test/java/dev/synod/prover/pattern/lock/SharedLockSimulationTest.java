@@ -7,11 +7,12 @@ import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class SharedLockSimulationTest {
 
   private static final long SEEDS = Cases.of(25, 50);
@@ -26,7 +27,6 @@ class SharedLockSimulationTest {
     assertThat(totals.activity().get("held")).isGreaterThan(SEEDS * 30);
   }
 
-  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreLetsAWriterInBesideOthers() {
     PatternScenario scenario = SharedLockScenario.on(StoreModel.ASYNC);

@@ -9,11 +9,12 @@ import dev.synod.prover.coordination.PatternFault;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
 import dev.synod.testing.Cases;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.Test;
 
 @Scaled
+@Large
 class SagaSimulationTest {
 
   private static final long SEEDS = Cases.of(8, 30);
@@ -28,7 +29,6 @@ class SagaSimulationTest {
     Campaigns.assertBreaksOnly(scenario, Campaigns.run(scenario, 3));
   }
 
-  @Integration
   @Test
   void onALinearizableStoreEveryPromiseHoldsUnderEveryFault() {
     PatternScenario scenario = SagaScenario.on(StoreModel.LINEARIZABLE);
@@ -48,7 +48,6 @@ class SagaSimulationTest {
   }
 
   /** A restart loses progress that was not forced, and whoever takes over undoes all the same. */
-  @Integration
   @Test
   void onOneServerThatForgetsItsLastWritesEveryPromiseHolds() {
     PatternScenario scenario = SagaScenario.on(StoreModel.SINGLE);
@@ -58,7 +57,6 @@ class SagaSimulationTest {
     assertThat(totals.faults()).containsKey(PatternFault.LOST_WRITE.label());
   }
 
-  @Integration
   @Test
   void aFailOverOfAnAsynchronousStoreForgetsWhatHasToBeUndone() {
     PatternScenario scenario = SagaScenario.on(StoreModel.ASYNC);

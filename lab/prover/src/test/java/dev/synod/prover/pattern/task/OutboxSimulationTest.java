@@ -7,8 +7,10 @@ import dev.synod.prover.campaign.PatternScenario;
 import dev.synod.prover.campaign.PatternTotals;
 import dev.synod.prover.coordination.StoreModel;
 import dev.synod.prover.pattern.Campaigns;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
+@Large
 class OutboxSimulationTest {
 
   private final PatternScenario scenario = OutboxScenario.create();

@@ -11,6 +11,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The contract runs on files behind a server, where another process can write to them. */
+@Large
 class H2CloneTest extends CloneContract {
 
   @TempDir static Path directory;

@@ -16,6 +16,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -44,6 +45,7 @@ class H2SimulationTest extends DatabaseContract {
   }
 
   @Test
+  @Large
   void aDeadlockIsCountedOnceWhetherOrNotTheRequestCatchesIt() {
     for (boolean caught : List.of(true, false)) {
       PassReport passed =
@@ -83,6 +85,7 @@ class H2SimulationTest extends DatabaseContract {
   }
 
   @Test
+  @Large
   void worksWithANewUnpooledDataSourceInEachRun() {
     withoutFaults(5)
         .explore(run -> {
@@ -138,6 +141,7 @@ class H2SimulationTest extends DatabaseContract {
   }
 
   @Test
+  @Large
   void rejectsALargeDatabaseBeforeItChangesAnything() throws SQLException {
     script(pool, "create table big as select x from system_range(1, 100001)");
     try {
@@ -189,6 +193,7 @@ class H2SimulationTest extends DatabaseContract {
   }
 
   @Test
+  @Large
   void repeatableReadRejectsALostUpdate() {
     Set<String> states = new HashSet<>();
     try (HikariDataSource strict = Servers.pool(dialect.url(), 2)) {
@@ -207,6 +212,7 @@ class H2SimulationTest extends DatabaseContract {
   }
 
   @Test
+  @Large
   void rejectsAConnectionFromOutsideTheSimulation() throws SQLException {
     DataSource[] wrapped = new DataSource[1];
     withoutFaults(1).explore(run -> number(wrapped[0] = run.jdbc(pool), BALANCE));

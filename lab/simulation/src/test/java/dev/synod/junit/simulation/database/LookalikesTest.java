@@ -17,7 +17,7 @@ import dev.synod.junit.serial.Compared.Omission;
 import dev.synod.junit.serial.EarlierDoubts;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.serial.Violation;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Faults that look like generated values or rejections, and correct code that looks like a race.
  */
-@Integration
+@Large
 class LookalikesTest {
 
   private static final JdbcDataSource SOURCE = new JdbcDataSource();

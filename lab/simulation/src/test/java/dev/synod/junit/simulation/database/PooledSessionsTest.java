@@ -11,6 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Coverage;
 import dev.synod.junit.SimulatedProcess;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** What a borrower leaves in the session of a pooled connection reaches the next one. */
+@Large
 class PooledSessionsTest {
 
   private static final String URL = Servers.postgres("pooled_sessions");

@@ -23,7 +23,7 @@ import dev.synod.junit.serial.Evidence;
 import dev.synod.junit.serial.Operations;
 import dev.synod.junit.serial.Symptom;
 import dev.synod.junit.serial.Violation;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+@Large
 class SerializableTest {
 
   private static final Comparison STANDARD = Comparison.standard();
@@ -139,7 +140,6 @@ class SerializableTest {
         .containsOnlyOnce("use Comparison.includingFaults()");
   }
 
-  @Integration
   @Test
   void anExcludedColumnIsListedAndAMisspelledOneIsNotChecked() {
     Comparison lax = STANDARD.ignoring("account.balance", "acount");
@@ -150,7 +150,6 @@ class SerializableTest {
         .contains("not checked: the exclusion of acount, which matches no table or column");
   }
 
-  @Integration
   @Test
   void aRequestThatFailsCleanlyIsANoteAndOneThatSaysNoIsNothing() {
     Work failing = it -> done(() -> it.depositOrFail(10));
@@ -169,7 +168,6 @@ class SerializableTest {
     assertThat(symptom(CALM, race(STANDARD, half, half))).isEqualTo(Symptom.ROWS);
   }
 
-  @Integration
   @Test
   void theOtherAssertionsOfATestDoNotSpoilAnOrderWithoutARequest() {
     Body body =
@@ -187,7 +185,6 @@ class SerializableTest {
     assertThat(passes(CALM, body).compared().omissions()).isEmpty();
   }
 
-  @Integration
   @Test
   void aDeadlockThatReachesTheCallerIsAViolation() {
     Body body =
@@ -196,7 +193,6 @@ class SerializableTest {
     assertThat(symptom(CALM, body)).isEqualTo(Symptom.DEADLOCK);
   }
 
-  @Integration
   @Test
   void aWrongTotalIsAViolationAndAMixOfTrueValuesIsAQuestion() {
     Work transfer = it -> done(() -> it.transfer(1, 2));
@@ -221,7 +217,6 @@ class SerializableTest {
     };
   }
 
-  @Integration
   @Test
   void aReadAfterAWriteMustSeeIt() {
     Evidence stale = violation(Simulation.seeds(10).withFaults(), cachedRead(true));
@@ -230,7 +225,6 @@ class SerializableTest {
     assertThat(doubts(CALM, cachedRead(false))).isEmpty();
   }
 
-  @Integration
   @Test
   void twoSuccessesAreAQuestionUnlessOneOverwritesTheOther() {
     Work pay = it -> done(() -> it.close("PAID"));
@@ -250,7 +244,6 @@ class SerializableTest {
     assertThat(symptom(CALM, race(STANDARD, pay, cancel))).isEqualTo(Symptom.OVERWRITTEN);
   }
 
-  @Integration
   @Test
   void aRepeatedEffectIsAViolation() {
     Work pay = it -> done(() -> it.close("PAID"), () -> it.send(Effect.Kind.HTTP));
@@ -258,7 +251,6 @@ class SerializableTest {
     assertThat(symptom(CALM, race(STANDARD, pay, pay))).isEqualTo(Symptom.EFFECTS);
   }
 
-  @Integration
   @Test
   void aSetUpThatDependsOnTheSeedGetsItsOwnSerialOrders() {
     Body body =
@@ -277,7 +269,6 @@ class SerializableTest {
     assertThat(symptom(CALM, faulty)).isEqualTo(Symptom.ROWS);
   }
 
-  @Integration
   @Test
   void overtakingTheAsynchronousWorkOfAnEarlierRequestIsAQuestion() {
     Body body =
@@ -291,7 +282,6 @@ class SerializableTest {
     assertThat(doubts(CALM, body)).containsExactly(Symptom.BACKGROUND_WORK);
   }
 
-  @Integration
   @Test
   void aRowOrAnEffectThatRemainsAfterTheAsynchronousWorkIsAViolation() {
     assertThat(symptom(CALM, checksThenDefers(it -> it.book(5)))).isEqualTo(Symptom.ROWS);
@@ -313,7 +303,6 @@ class SerializableTest {
     return race(STANDARD, request, request);
   }
 
-  @Integration
   @Test
   void lateWorkThatMarksItsFailureOrPublishesNewerValuesIsAQuestion() {
     String claim = "update account set version = 1 where id = 1 and version = 0";
@@ -336,7 +325,6 @@ class SerializableTest {
         .contains("(Rule: background-work.)");
   }
 
-  @Integration
   @Test
   void lateWorkThatSkipsADebitIsAQuestion() {
     String debit =
@@ -359,7 +347,6 @@ class SerializableTest {
     assertThat(doubts(CALM, body)).containsExactly(Symptom.BACKGROUND_WORK);
   }
 
-  @Integration
   @Test
   void lateWorkThatSkipsACancelledTicketIsAQuestion() {
     String ship = "insert into attempt select 'SHIPPED' from ticket where status = 'PAID'";
@@ -379,7 +366,6 @@ class SerializableTest {
     assertThat(doubts(CALM, body)).containsExactly(Symptom.BACKGROUND_WORK);
   }
 
-  @Integration
   @Test
   void whatExpiresDuringAPauseIsNoViolation() {
     Body body =
@@ -402,7 +388,6 @@ class SerializableTest {
     assertThat(doubts(FAULTY, alone(WITH_FAULTS, it -> done(() -> it.transfer(1, 2))))).isEmpty();
   }
 
-  @Integration
   @Test
   void aPendingRowAndALostMailAreQuestionsButALostMessageIsNot() {
     Work marked = it -> done(() -> it.mark("PENDING"), () -> it.add(1, 5), () -> it.mark("PAID"));
@@ -414,7 +399,6 @@ class SerializableTest {
     assertThat(symptom(FAULTY, alone(WITH_FAULTS, message))).isEqualTo(Symptom.PARTIAL_RESULT);
   }
 
-  @Integration
   @Test
   void aFaultThatIsSwallowedIsAQuestion() {
     Work silent =
@@ -430,7 +414,6 @@ class SerializableTest {
     assertThat(doubts(FAULTY, alone(WITH_FAULTS, silent))).containsExactly(Symptom.NO_EFFECT);
   }
 
-  @Integration
   @Test
   void aDeadLetterAfterAFaultIsAQuestionUnlessItsListenerLeavesRows() {
     assertThat(doubts(FAULTY, deadLettering(it -> done(() -> it.transfer(1, 2)))))
@@ -454,7 +437,6 @@ class SerializableTest {
     };
   }
 
-  @Integration
   @Test
   void shrinkingRemovesAFaultThatPlaysNoPartInARace() {
     Work deposit = it -> done(() -> it.deposit(10));
@@ -473,7 +455,6 @@ class SerializableTest {
     };
   }
 
-  @Integration
   @Test
   void aRetryMayRepeatTheWorkUnlessItIsDeclaredToRunOnce() {
     Comparison once = WITH_FAULTS.once("first", "retry");
@@ -485,7 +466,6 @@ class SerializableTest {
     assertThat(passes(FAULTY, retried(once, keyed)).compared().omissions()).isEmpty();
   }
 
-  @Integration
   @Test
   void aFailureThatLeavesRowsIsFoundWithoutARace() {
     Work debit =
@@ -520,7 +500,6 @@ class SerializableTest {
         .contains(Omission.NO_SUCCESS);
   }
 
-  @Integration
   @Test
   void requestsThatWaitForEachOtherHaveNoSerialOrder() {
     Body body =
@@ -587,7 +566,6 @@ class SerializableTest {
         .hasMessageNotContaining("full trace:");
   }
 
-  @Integration
   @Test
   void aSearchThatReachesItsLimitOfRunsHasACaveatOfThatKind() {
     Work slow = it -> done(it::transferInTwoSteps, it::transferInTwoSteps, it::transferInTwoSteps);

@@ -17,6 +17,7 @@ import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.simulation.database.DatabaseContract.Use;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -106,6 +107,7 @@ class StatementRacesTest {
   }
 
   @Test
+  @Large
   void aFunctionActsOnAnOldCheckAndAProcedureCanStillCommit() {
     Set<String> outcomes = new HashSet<>();
     Use both =
@@ -288,6 +290,7 @@ class StatementRacesTest {
   }
 
   @Test
+  @Large
   void serializableTransactionsInsertOnceAndTheReportSaysWhichFailureWasNotTried() {
     Set<String> outcomes = new HashSet<>();
     Use book =

@@ -9,6 +9,7 @@ import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** With the dates that the server itself sends. */
 @RequiresTool("dynalite")
+@Essential
 class DynamodbConnectionLossTest implements ConnectionLossContract {
 
   private final Settings settings = StoreTable.newNamespace().withTimeout(Duration.ofSeconds(1));

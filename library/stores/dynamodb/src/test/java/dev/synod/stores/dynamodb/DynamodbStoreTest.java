@@ -4,6 +4,7 @@ import dev.synod.fixtures.Dynalite;
 import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
 @RequiresTool("dynalite")
+@Essential
 class DynamodbStoreTest implements CoordinationStoreContract {
 
   private static Wire wire;

@@ -10,6 +10,7 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * so leases need not be moved to the future.
  */
 @RequiresTool("dynalite")
+@Essential
 class DynamodbStoredDataTest {
 
   private static final Settings SETTINGS = StoreTable.newNamespace().withNamespace("stored");

@@ -5,6 +5,7 @@ import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @RequiresTool("etcd")
+@Essential
 class EtcdRestartTest implements RestartContract, StalledDiskContract {
 
   private EtcdCluster server;

@@ -4,6 +4,7 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.AfterEach;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 @RequiresTool("etcd")
 @Scaled
+@Essential
 class EtcdStoreTest implements CoordinationStoreContract {
 
   private EtcdSession session;

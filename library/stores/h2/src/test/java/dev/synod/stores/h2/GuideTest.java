@@ -3,6 +3,7 @@ package dev.synod.stores.h2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The code of the guides to the patterns is compiled, run, and prints what they say. */
+@Large
 class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Entry;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process that writes is killed, and what it acknowledged is looked for. */
 @Integration
+@Essential
 class H2CrashTest {
 
   private static final int CRASHES = 3;

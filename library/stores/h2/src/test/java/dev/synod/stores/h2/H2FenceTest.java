@@ -9,7 +9,7 @@ import dev.synod.patterns.guard.StaleTokenException;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.StoreException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -159,7 +159,7 @@ class H2FenceTest {
   }
 
   @Test
-  @Integration
+  @Large
   void whateverTheOrderNoSmallerTokenIsAdmittedAfterAGreater() throws InterruptedException {
     JdbcFence fence = new JdbcFence(() -> DriverManager.getConnection(URL), Observer.none());
     ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();

@@ -14,7 +14,7 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -67,6 +67,7 @@ class H2FileTest implements StoreUnderTest {
   }
 
   @Test
+  @Large
   void afterARestartEverythingIsThereAndLeasesRunOn() {
     Entry held = applied(claim("held", 1));
     Entry tombstone = applied(Operation.release(applied(claim("released", 2)), nonce(3)));
@@ -114,6 +115,7 @@ class H2FileTest implements StoreUnderTest {
   }
 
   @Test
+  @Large
   void threadsThatWaitToBeForcedAllGetTheirAnswers() throws Exception {
     List<Callable<Result>> claims = new ArrayList<>();
     for (int number = 0; number < 100; number++) {
@@ -150,6 +152,7 @@ class H2FileTest implements StoreUnderTest {
   }
 
   @Test
+  @Large
   void aDatabaseThatAnswersBeforeItWritesIsRefused() {
     store.close();
     JdbcDataSource lazy = source("jdbc:h2:file:" + folder.resolve("store") + ";WRITE_DELAY=500");
@@ -159,6 +162,7 @@ class H2FileTest implements StoreUnderTest {
   }
 
   @Test
+  @Large
   void whatNeedNotBeForcedIsSeenByAll() {
     store.close();
     store = H2Store.open(folder.resolve("forced"), Durability.POWER_LOSS);
@@ -222,7 +226,7 @@ class H2FileTest implements StoreUnderTest {
 
   /** As where the disk takes seconds to commit: H2 by itself gives up after two. */
   @Test
-  @Integration
+  @Large
   void whoeverWaitsForARowGetsItAfterSeconds() throws Exception {
     applied(claim("held", 1, Duration.ofMillis(1)));
     JdbcDataSource other = source("jdbc:h2:async:" + folder.resolve("store"));

@@ -23,7 +23,8 @@ import dev.synod.stores.jdbc.OptionalScript;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
 import dev.synod.stores.jdbc.Sql;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations, named schemas, and the start of an instance beside running ones. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Essential
 class H2MigrationTest {
 
   private static final String USER = "migrated_app";
@@ -77,12 +79,13 @@ class H2MigrationTest {
   }
 
   @Test
+  @Large
   void aRestrictedUserWorksInADatabaseThatFlywayHasMigrated() throws Exception {
     migrateAndUseAsRestrictedUser("flyway");
   }
 
   @Test
-  @Integration
+  @Large
   void aRestrictedUserWorksInADatabaseThatLiquibaseHasMigrated() throws Exception {
     migrateAndUseAsRestrictedUser("liquibase");
   }
@@ -104,7 +107,7 @@ class H2MigrationTest {
   }
 
   @Test
-  @Integration
+  @Large
   void liquibasePassesOverAFailedUpgradeAndItsGrants() throws Exception {
     try (Connection keptOpen = source("obstacle").getConnection()) {
       Sql.update(keptOpen, "create user " + USER + " password ''");
@@ -127,6 +130,7 @@ class H2MigrationTest {
   }
 
   @Test
+  @Large
   void flywayPassesOverABlockedUpgrade() throws Exception {
     DataSource owner = OptionalScript.tolerating(source("blocked"));
     try (Connection open = source("blocked").getConnection()) {

@@ -3,6 +3,7 @@ package dev.synod.stores.h2;
 import dev.synod.patterns.crash.CrashContract;
 import dev.synod.patterns.crash.CrashSite;
 import dev.synod.patterns.crash.WorkerDatabase;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * file to itself: it works at a server.
  */
 @Integration
+@Essential
 class H2ProcessFaultTest implements CrashContract {
 
   private static final String DURABLE = ";WRITE_DELAY=0;LOCK_TIMEOUT=1000";

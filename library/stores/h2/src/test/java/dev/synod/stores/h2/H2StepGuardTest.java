@@ -1,7 +1,7 @@
 package dev.synod.stores.h2;
 
 import dev.synod.patterns.saga.StepGuardContract;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,7 +30,7 @@ class H2StepGuardTest {
   }
 
   @Nested
-  @Integration
+  @Large
   class RepeatableRead implements StepGuardContract {
     @Override
     public Connection connection() throws SQLException {

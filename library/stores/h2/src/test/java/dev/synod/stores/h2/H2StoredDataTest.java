@@ -14,7 +14,8 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.stores.jdbc.Schema;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file of the first format is opened by this version. */
+@Large
+@Essential
 class H2StoredDataTest {
 
   @TempDir private Path folder;
@@ -94,7 +97,6 @@ class H2StoredDataTest {
   }
 
   @Nested
-  @Integration
   class Release43871858 extends Format1 implements StoredTransactionsContract {
     @Override
     public boolean describesRequests() {
@@ -161,7 +163,6 @@ class H2StoredDataTest {
   }
 
   @Nested
-  @Integration
   class Tasks1AfterTheScripts extends Tasks1 {
     @Override
     void upgrade() {
@@ -191,7 +192,6 @@ class H2StoredDataTest {
   }
 
   @Nested
-  @Integration
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
     @Override
     void upgrade() {
@@ -200,7 +200,6 @@ class H2StoredDataTest {
   }
 
   @Nested
-  @Integration
   class Tasksedf431041AfterTheScripts extends Tasksedf431041 {
     @Override
     void upgrade() {

@@ -10,7 +10,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Sql;
-import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -101,7 +101,7 @@ class H2TaskSettingsTest implements TaskStoreUnderTest {
   }
 
   @Test
-  @Integration
+  @Large
   void aClaimLocksOnlyItsTasksAndPassesAnyNumberOfLockedOnes() throws SQLException {
     try (Connection open = open("mem:task-cost")) {
       add(IntStream.range(0, 2_000).mapToObj(n -> task("" + n)).toArray(NewTask[]::new));

@@ -12,6 +12,8 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
+@Essential
 class H2TasksTest
     implements TaskStoreContract, TaskDispatchContract, TaskPollContract, TaskHandlerContract {
   private JdbcConnectionPool pool;

@@ -16,6 +16,7 @@ import dev.synod.patterns.commit.TransferContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 @UsesSharedServer
+@Essential
 class MariadbCommitTest implements TransferContract<Connection> {
 
   private final MysqlServer server;

@@ -9,6 +9,7 @@ import dev.synod.patterns.guard.FenceColumn;
 import dev.synod.patterns.guard.JdbcFence;
 import dev.synod.patterns.guard.StaleTokenException;
 import dev.synod.patterns.observation.Observer;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -27,6 +28,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 /** The guards on JDBC, on a server whose collations and isolation are as they come. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @UsesSharedServer
+@Essential
 class MariadbFenceTest {
 
   private final FenceColumn column = new FenceColumn("stock", "id", "fence", Observer.none());

@@ -5,6 +5,7 @@ import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.SameTransactionContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 @UsesSharedServer
+@Essential
 class MariadbIdempotencyTest implements SameTransactionContract {
 
   private final MysqlServer server;

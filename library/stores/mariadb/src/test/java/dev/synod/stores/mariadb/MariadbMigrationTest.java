@@ -21,6 +21,7 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @UsesSharedServer
+@Essential
 class MariadbMigrationTest {
 
   private static final String USER = "migrated_app";

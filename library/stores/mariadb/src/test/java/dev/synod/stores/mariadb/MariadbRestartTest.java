@@ -7,6 +7,7 @@ import dev.synod.fixtures.MysqlServer;
 import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server with the settings as they come. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
+@Essential
 class MariadbRestartTest implements RestartContract {
 
   private static MysqlServer server;

@@ -4,6 +4,7 @@ import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.crash.SagaKillContract;
 import dev.synod.patterns.crash.SagaSite;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @UsesSharedServer
+@Essential
 class MariadbSagaProcessFaultTest implements SagaKillContract {
 
   @BeforeAll

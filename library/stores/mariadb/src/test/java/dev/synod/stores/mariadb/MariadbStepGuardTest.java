@@ -3,6 +3,7 @@ package dev.synod.stores.mariadb;
 import dev.synod.fixtures.MysqlServer;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.saga.StepGuardContract;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Nested;
 
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @UsesSharedServer
+@Essential
 class MariadbStepGuardTest {
 
   @BeforeAll

@@ -7,6 +7,7 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 @Scaled
 @UsesSharedServer
+@Essential
 class MariadbStoreTest implements CoordinationStoreContract {
 
   private final MysqlServer server;

@@ -14,6 +14,7 @@ import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.conformance.TaskUpgradeContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ import org.mariadb.jdbc.MariaDbDataSource;
 /** Tables and procedures of the first format, with and without the script of this version. */
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults"})
 @UsesSharedServer
+@Essential
 class MariadbStoredDataTest {
 
   private static final String DATABASE = "stored";

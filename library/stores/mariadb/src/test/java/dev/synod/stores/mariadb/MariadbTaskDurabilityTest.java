@@ -7,6 +7,7 @@ import dev.synod.patterns.conformance.TaskDurabilityContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @RequiresTool({"mariadbd", "mariadb-install-db", "my_print_defaults", "strace"})
 @ParameterizedClass
 @MethodSource("servers")
+@Essential
 class MariadbTaskDurabilityTest implements TaskDurabilityContract {
   /** A stalled update of the statistics would block all readers. */
   private static final String QUIET = "--innodb-stats-persistent=0";

@@ -11,6 +11,7 @@ import dev.synod.patterns.conformance.TaskStoreContract;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("dev.synod.fixtures.MysqlServer#ofEachDistribution")
 @UsesSharedServer
+@Essential
 class MariadbTasksTest
     implements TaskStoreContract, TaskDispatchContract, TaskPollContract, TaskHandlerContract {
   private final MysqlServer server;

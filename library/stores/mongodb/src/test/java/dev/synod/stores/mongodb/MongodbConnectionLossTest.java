@@ -6,6 +6,7 @@ import dev.synod.patterns.conformance.ConnectionLossContract;
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** With the driver's own retries, which a replica set allows. */
 @RequiresTool("mongod")
+@Essential
 class MongodbConnectionLossTest implements ConnectionLossContract, OnMongodb {
 
   private final FaultyProxy proxy = FaultyProxy.to(MongodbServer.shared().port());

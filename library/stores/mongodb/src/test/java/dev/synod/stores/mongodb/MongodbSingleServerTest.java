@@ -16,6 +16,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Essential;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** A server that is no replica set, and asks who its clients are. */
 @RequiresTool("mongod")
+@Essential
 class MongodbSingleServerTest implements OnMongodb {
 
   private MongodbStore store;

@@ -12,6 +12,7 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.time.Duration;
 import org.bson.Document;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @RequiresTool("mongod")
+@Essential
 class MongodbStoreTest implements CoordinationStoreContract, OnMongodb {
 
   private final MongoClient client = MongodbServer.shared().client();

@@ -10,6 +10,7 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** The documents of each format, one a line in extended JSON. */
 @RequiresTool("mongod")
+@Essential
 class MongodbStoredDataTest {
 
   private final MongoClient client = MongodbServer.shared().client();

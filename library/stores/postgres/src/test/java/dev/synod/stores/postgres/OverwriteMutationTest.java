@@ -9,6 +9,7 @@ import dev.synod.fixtures.PostgresDatabase;
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Large;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -22,6 +23,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Removes each safeguard from the update that claims a lock, on its way to a real server. */
 @UsesSharedServer
+@Large
 class OverwriteMutationTest {
 
   private static PostgresDatabase database;

@@ -28,6 +28,7 @@ import dev.synod.patterns.observation.Observer;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.SeveralKeys.Answer;
+import dev.synod.testing.Essential;
 import dev.synod.testing.GuideCode;
 import dev.synod.testing.Integration;
 import java.sql.Connection;
@@ -52,6 +53,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Transactions over two databases of a server that prepares. */
 @Integration
 @UsesSharedServer
+@Essential
 class PostgresCommitTest implements TransferContract<Connection> {
 
   private static final List<String> NAMES = List.of("orders", "stock");

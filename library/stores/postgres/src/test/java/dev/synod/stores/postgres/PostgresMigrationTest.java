@@ -15,7 +15,9 @@ import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.SchemaScript;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +44,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Migrations, named schemas, and the start of an instance beside running ones. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @UsesSharedServer
+@Essential
 class PostgresMigrationTest {
 
   private static final String USER = "migrated_app";
@@ -158,6 +161,7 @@ class PostgresMigrationTest {
   }
 
   @Test
+  @Large
   void schemasAreSeparateAndFunctionsThatUseTheSearchPathAreRejected() throws SQLException {
     PGSimpleDataSource database = newDatabase("neighbors");
     for (Schema schema : List.of(Schema.DEFAULT, Schema.named("Order-synod_1"))) {

@@ -4,11 +4,13 @@ import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.CrashContract;
 import dev.synod.patterns.crash.CrashSite;
 import dev.synod.patterns.crash.WorkerDatabase;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 
 @Integration
+@Essential
 class PostgresProcessFaultTest implements CrashContract {
 
   @AutoClose private static final PostgresServer SERVER = StoreDatabase.start();

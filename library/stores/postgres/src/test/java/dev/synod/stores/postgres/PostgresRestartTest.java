@@ -6,11 +6,13 @@ import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 
 @Integration
+@Essential
 class PostgresRestartTest implements RestartContract, StalledDiskContract {
 
   private final PostgresServer engine = StoreDatabase.start();

@@ -10,6 +10,7 @@ import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Data sources that select the destination of a connection by the calling thread. */
 @UsesSharedServer
+@Large
 class PostgresRoutingTest {
 
   private static final int REQUESTS = 200;

@@ -3,12 +3,14 @@ package dev.synod.stores.postgres;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.crash.SagaKillContract;
 import dev.synod.patterns.crash.SagaSite;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 @Integration
+@Essential
 class PostgresSagaProcessFaultTest implements SagaKillContract {
 
   @AutoClose private static final PostgresServer SERVER = StoreDatabase.start();

@@ -11,6 +11,7 @@ import dev.synod.patterns.store.Capabilities.Durability;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.testing.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -50,6 +51,7 @@ class PostgresSettingsTest {
   }
 
   @Test
+  @Large
   void aLogWithoutWholePagesDoesNotSurviveTheLossOfPower() {
     try (PostgresServer engine = StoreDatabase.start("full_page_writes=off");
         PostgresStore torn = PostgresStore.over(engine.dataSource(), PostgresOptions.DEFAULT)) {
@@ -106,6 +108,7 @@ class PostgresSettingsTest {
   /** With one snapshot for all of an operation, revisions went backwards. */
   @ParameterizedTest
   @ValueSource(strings = {"repeatable\\ read", "serializable"})
+  @Large
   void operationsAreReadCommittedWhateverTheServerSays(String isolation) throws SQLException {
     connections.setOptions("-c default_transaction_isolation=" + isolation);
     String key = "isolation-" + isolation.length();
@@ -116,6 +119,7 @@ class PostgresSettingsTest {
 
   /** All three have a row in {@code pg_stat_replication}. */
   @Test
+  @Large
   void aStandbyMayTakeOverAndASubscriberOrABackupMayNot() throws SQLException {
     try (PostgresServer engine = StoreDatabase.start("wal_level=logical")) {
       StoreDatabase.execute(engine.dataSource(), "create publication changes for all tables");
@@ -130,6 +134,7 @@ class PostgresSettingsTest {
 
   /** The role lacks {@code pg_monitor}, as that of an application does. */
   @Test
+  @Large
   void commitsThatOnlyAReaderOfTheWalConfirmsMayBeLostInAFailover() throws SQLException {
     // Only the role app waits for a confirmation, which no client here ever sends.
     String[] settings = {"synchronous_standby_names=pg_receivewal", "synchronous_commit=local"};

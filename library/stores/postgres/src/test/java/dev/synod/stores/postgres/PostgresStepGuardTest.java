@@ -2,12 +2,14 @@ package dev.synod.stores.postgres;
 
 import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.saga.StepGuardContract;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
 
 @UsesSharedServer
+@Essential
 class PostgresStepGuardTest {
 
   private static Connection connection(int isolation) throws SQLException {

@@ -5,12 +5,16 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @UsesSharedServer
 @Scaled
+@Large
+@Essential
 class PostgresStoreTest implements CoordinationStoreContract {
 
   private final PostgresStore store =

@@ -14,6 +14,7 @@ import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +33,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Tables and functions of the first format, with and without the script of this version. */
 @UsesSharedServer
 @Integration
+@Essential
 class PostgresStoredDataTest {
 
   private static final String SCHEMA = "stored";

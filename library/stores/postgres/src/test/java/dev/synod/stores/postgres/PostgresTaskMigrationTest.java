@@ -9,7 +9,9 @@ import dev.synod.fixtures.UsesSharedServer;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Migrations, privileges and named schemas of the task table. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @UsesSharedServer
+@Essential
 class PostgresTaskMigrationTest {
   private static final String CURRENT = "classpath:db/synod/tasks/postgresql";
   private static final Path MIGRATION =
@@ -159,6 +162,7 @@ class PostgresTaskMigrationTest {
   }
 
   @Test
+  @Large
   void whatIsMissingIsNamed() throws Exception {
     PGSimpleDataSource database = newDatabase("tasks_missing");
     assertPermanent(() -> PostgresTasks.over(database), "PostgresTaskSchema.create");

@@ -17,6 +17,7 @@ import dev.synod.patterns.task.TaskQueues;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.jdbc.Sql;
 import dev.synod.testing.AnotherJvm;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Integration
 @UsesSharedServer
+@Essential
 class PostgresTaskProcessFaultTest {
   private static final List<String> QUEUES = List.of("import", "mail");
 

@@ -11,6 +11,7 @@ import dev.synod.patterns.conformance.StoreUnderTest;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.Watch;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -73,6 +74,7 @@ class PostgresWatchTest implements StoreUnderTest {
   }
 
   @Test
+  @Large
   void aServerThatFallsSilentIsFoundOutAndAskedOnAnotherConnection() {
     try (Watch.Subscription subscription = store.watch().orElseThrow().watch("", hints::add)) {
       awaitHintOfClaims();
@@ -96,6 +98,7 @@ class PostgresWatchTest implements StoreUnderTest {
   }
 
   @Test
+  @Large
   void aDatabaseInAnotherEncodingHintsOfEveryKey() {
     PGSimpleDataSource latin = SharedEngine.engine().dataSource();
     StoreDatabase.execute(latin, "drop database if exists latin");

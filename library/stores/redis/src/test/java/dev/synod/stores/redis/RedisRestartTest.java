@@ -5,12 +5,14 @@ import dev.synod.patterns.conformance.RestartContract;
 import dev.synod.patterns.conformance.StalledDiskContract;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.DiskStall;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 @Integration
+@Essential
 class RedisRestartTest implements RestartContract, StalledDiskContract {
 
   private RedisServer engine;

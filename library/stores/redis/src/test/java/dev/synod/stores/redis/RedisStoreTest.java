@@ -6,6 +6,7 @@ import dev.synod.patterns.conformance.CoordinationStoreContract;
 import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 @Integration
 @UsesSharedServer
 @Scaled
+@Essential
 class RedisStoreTest implements CoordinationStoreContract {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);

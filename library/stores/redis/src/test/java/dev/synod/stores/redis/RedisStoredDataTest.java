@@ -6,6 +6,7 @@ import dev.synod.patterns.conformance.StoredData;
 import dev.synod.patterns.conformance.StoredDataContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
 import dev.synod.patterns.store.CoordinationStore;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import io.lettuce.core.RestoreArgs;
 import io.lettuce.core.ScriptOutputType;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Keys of the first format, one a line with what the server's DUMP says of it. */
 @Integration
 @UsesSharedServer
+@Essential
 class RedisStoredDataTest {
 
   private static final Settings SETTINGS = Settings.in("stored");

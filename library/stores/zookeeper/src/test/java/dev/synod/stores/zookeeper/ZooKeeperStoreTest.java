@@ -8,6 +8,7 @@ import dev.synod.patterns.reference.Engine;
 import dev.synod.patterns.store.Capabilities.Replication;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Essential;
 import dev.synod.testing.Integration;
 import dev.synod.testing.Scaled;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 @Scaled
 @Integration
+@Essential
 class ZooKeeperStoreTest implements CoordinationStoreContract {
 
   private static final AtomicInteger ROOTS = new AtomicInteger();

@@ -3,7 +3,6 @@ package dev.synod.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

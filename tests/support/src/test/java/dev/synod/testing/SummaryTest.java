@@ -2,7 +2,6 @@ package dev.synod.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.testing.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -32,6 +32,7 @@ public record DurabilityProperties(
    * @deprecated use the canonical constructor
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The annotation would add a dependency.
   public DurabilityProperties(@Nullable Boolean acceptDataLoss) {
     this(acceptDataLoss, false);
   }

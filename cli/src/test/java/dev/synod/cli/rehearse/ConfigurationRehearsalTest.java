@@ -2,6 +2,7 @@ package dev.synod.cli.rehearse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
     matches = "root",
     disabledReason = "a rehearsal needs root")
 @Timeout(1_800)
+@Essential
 class ConfigurationRehearsalTest {
 
   @Test

@@ -8,7 +8,6 @@ import dev.synod.design.rehearsal.RehearsalResult;
 import dev.synod.design.rehearsal.RehearsalResult.Hit;
 import dev.synod.design.rehearsal.RehearsalResult.Instruction;
 import dev.synod.design.rehearsal.RehearsalResult.Verdict;
-import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -166,7 +165,6 @@ class RehearseTest {
   }
 
   @Test
-  @Essential
   void aReplacementABackupAndARestoreThatLoseRowsAreFound() throws Exception {
     RehearsalResult result = maintained.result();
 

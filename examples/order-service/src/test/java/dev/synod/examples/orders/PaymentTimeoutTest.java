@@ -13,9 +13,9 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+@Large
 @SpringBootTest(properties = {"spring.datasource.url=jdbc:h2:mem:shop", "shop.payment-timeout=3d"})
 @AutoConfigureTestTasks
-@Large
 class PaymentTimeoutTest {
   @Autowired TestTasks tasks;
   @Autowired Orders orders;

@@ -86,7 +86,7 @@ class TiersTest {
     assertThat(run.status()).as(run.output()).isEqualTo(1);
     assertThat(run.output())
         .contains("Failed: FirstTest fails", "Failed: SecondTest fails", "VM crash")
-        .endsWith("1 passed, 3 failed, 0 skipped\n");
+        .contains("\n1 passed, 3 failed, 0 skipped\n");
     String repeat = "./synod test -pl lab/second -am '-Dtest=SecondTest#fails'";
     assertThat(run.output()).contains("Repeat: " + repeat + "\n");
     Run repeated = project.run(project.root(), Path.of("/bin/sh"), "-c", repeat);

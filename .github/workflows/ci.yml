@@ -35,7 +35,8 @@ jobs:
         if: ${{ !cancelled() }}
         with:
           name: reports-linux-${{ matrix.java }}
-          path: '**/target/**/*-reports/'
+          path: out/ci
+          if-no-files-found: ignore
 
   shard-numbers:
     runs-on: ubuntu-latest

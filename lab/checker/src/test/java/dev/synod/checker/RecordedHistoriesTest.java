@@ -29,6 +29,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Histories of real systems, with the verdicts of the tools that they come with. */
+@Large
 class RecordedHistoriesTest {
 
   private static final Checker FROM_NIL =
@@ -77,7 +78,6 @@ class RecordedHistoriesTest {
     assertThat(checked).isEqualTo(7);
   }
 
-  @Large
   @Test
   void everyVerdictOnEtcdsAndKnossosHistoriesIsVerified() throws IOException {
     for (Expected expected : table("data/histories/porcupine")) {

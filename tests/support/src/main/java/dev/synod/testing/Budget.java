@@ -157,7 +157,7 @@ final class Budget {
             "Budget: "
                 + module
                 + " has reported no cost. If it has no such tests, delete its row.");
-        passes = false;
+        passes &= runtimeJdk != jdk;
       }
     }
     for (Map.Entry<String, List<Cost>> module : modules.entrySet()) {

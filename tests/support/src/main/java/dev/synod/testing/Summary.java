@@ -57,14 +57,16 @@ final class Summary {
 
     /** Returns the command that repeats the test, or all tests of its class or its module. */
     String command() {
+      String tier = System.getProperty("synod.tier", "");
       if (name.isEmpty() && type.endsWith(".xml")) {
-        return "./synod test --all --module " + module;
+        return "./synod test %s --module %s".formatted(tier.isEmpty() ? "--all" : tier, module);
       }
       String method = name.replaceFirst("[^\\w].*", "");
       // A failure in the setup of a class has a name that no method has.
       String selector =
           method.isEmpty() || method.matches("(initialization|execution)Error") ? "" : "#" + method;
-      String profile = module.startsWith("benchmarks/") ? "-Pbench " : "";
+      String profile =
+          (tier.isEmpty() ? "" : tier + " ") + (module.startsWith("benchmarks/") ? "-Pbench " : "");
       return "./synod test %s-pl %s -am '-Dtest=%s%s'"
           .formatted(profile, module, type.replaceFirst("[^\\w$].*", ""), selector);
     }
@@ -191,7 +193,8 @@ final class Summary {
     if (!deferred.isEmpty()) {
       out.println(
           deferred.size()
-              + " test methods of other shards were deferred; ./synod test --all runs them.");
+              + " test methods of other shards were deferred; ./synod test --all -Pbench runs"
+              + " them.");
     }
     out.println(counts(results));
     return anyRan && with(Outcome.FAILED).isEmpty();

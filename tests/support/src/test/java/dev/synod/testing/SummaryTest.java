@@ -52,7 +52,7 @@ class SummaryTest {
             "core 2 passed, 0 failed, 0 skipped",
             "lab/hunt 1 passed, 0 failed, 0 skipped",
             "",
-            "2 test methods of other shards were deferred; ./synod test --all runs them.",
+            "2 test methods of other shards were deferred; ./synod test --all -Pbench runs them.",
             "3 passed, 0 failed, 0 skipped");
   }
 

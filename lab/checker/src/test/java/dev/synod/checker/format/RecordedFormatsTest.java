@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.checker.isolation.TransactionHistory;
 import dev.synod.core.history.History;
 import dev.synod.core.history.Operation;
+import dev.synod.testing.Large;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Files of other tools are read whole. */
+@Large
 class RecordedFormatsTest {
 
   private static final HistoryReader READER = new HistoryReader(ReadOptions.STANDARD);

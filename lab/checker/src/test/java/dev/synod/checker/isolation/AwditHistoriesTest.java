@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.checker.budget.Budget;
 import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
+import dev.synod.testing.Large;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The histories of AWDIT's tests: the same strongest of its three levels. */
+@Large
 class AwditHistoriesTest {
 
   private static final List<Isolation> LEVELS =

@@ -6,6 +6,7 @@ import dev.synod.checker.budget.Budget;
 import dev.synod.checker.format.TransactionFiles;
 import dev.synod.core.guarantee.Isolation;
 import dev.synod.core.guarantee.Verdict;
+import dev.synod.testing.Large;
 import dev.synod.testing.SharedData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Elle's own tests: the levels that Elle rules out are violated, those that it finds valid hold.
  */
+@Large
 class ElleCasesTest {
 
   /**

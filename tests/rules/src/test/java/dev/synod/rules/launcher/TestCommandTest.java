@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +143,21 @@ class TestCommandTest {
             "test --budget",
             "test --essential --budget",
             "test --shard");
+  }
+
+  /** Only the fourth stage builds the benchmarks and runs tests. */
+  @Test
+  @Tag("rules")
+  void everyTestOfTheBenchmarksIsInAShard() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("../../benchmarks/runner/src/test"))) {
+      assertThat(files.filter(file -> file.toString().endsWith("Test.java")))
+          .isNotEmpty()
+          .allSatisfy(file ->
+              assertThat(file)
+                  .content()
+                  .containsPattern("(?m)^@(Large|Integration)")
+                  .doesNotContain("@Essential"));
+    }
   }
 
   @Test

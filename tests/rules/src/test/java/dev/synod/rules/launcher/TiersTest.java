@@ -191,6 +191,9 @@ class TiersTest {
         """
         static Object kept;
         @Test void allocates() { for (int mb = 0; mb < 200; mb++) kept = new byte[1_000_000]; }
+        @Test void sharesSetup() {
+          dev.synod.testing.stage.CostRecorder.runShared(() -> kept = new byte[300_000_000]);
+        }
         @Test void forks() throws Exception { AnotherJvm.run(GreedyTest.class, java.util.List.of()); }
         public static void main(String[] arguments) {}
         """);
@@ -200,7 +203,8 @@ class TiersTest {
     assertThat(run.status()).isOne();
     assertThat(run.output())
         .containsPattern("20\\d MB  first.GreedyTest#allocates")
-        .contains("1 JVMs  first.GreedyTest#forks");
+        .contains("1 JVMs  first.GreedyTest#forks")
+        .doesNotContainPattern("30\\d MB");
     assertThat(project.run("test").status()).isZero();
   }
 

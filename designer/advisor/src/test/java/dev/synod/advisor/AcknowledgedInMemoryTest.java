@@ -7,6 +7,7 @@ import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Deployment.Machines;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Predicted;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** Writes wait for disks, unless the last second of them may be lost and the engine allows it. */
@@ -61,6 +62,7 @@ class AcknowledgedInMemoryTest {
   }
 
   @Test
+  @Large
   void withoutLeaveToLoseThemTheyWaitForDisks() throws Exception {
     Design design =
         design(

@@ -110,6 +110,7 @@ class CaveatsTest {
   }
 
   @Test
+  @Large
   void cachedReadsFavorLatency() throws Exception {
     String keys = "reads: 5000, writes: 10, staleness: {maxMs: 60s}, readCache: true";
 

@@ -155,6 +155,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void asManyNodesMayFailAsThereAreCopiesToSpare() throws Exception {
     String durability = "durability: {nodeFailures: %s}";
 
@@ -226,6 +227,7 @@ class KeptOrRefusedTest {
 
   /** Two of three etcd members in the primary's zone would stop Patroni with that zone. */
   @Test
+  @Large
   void mostCoordinatorsOutliveEachZone() throws Exception {
     String twoZonesEach = TWO_ROOMS.replace("[a]", "[a, b]");
     for (String regions : List.of(ONE_REGION, twoZonesEach)) {
@@ -413,6 +415,7 @@ class KeptOrRefusedTest {
   }
 
   @Test
+  @Large
   void placementsThatAreTooSlowOnlyWithTheLoadDoNotStopADesign() throws Exception {
     String slow = "nodes: {readsPerSecond: 1000, writesPerSecond: 500}\n";
     String ledger = LEDGER.replace("eu: 50", "eu: 200").formatted("slo: {read: {p99Ms: 18.9}}");

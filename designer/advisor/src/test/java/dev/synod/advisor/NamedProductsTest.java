@@ -79,6 +79,7 @@ class NamedProductsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Oracle 19c", "Db2 11.5", "SQL Server 2019", "Supabase, pgvector"})
+  @Large
   void aProductThatSynodDoesNotDesignIsNotReplaced(String have) throws Exception {
     Design design = design(have, "");
 

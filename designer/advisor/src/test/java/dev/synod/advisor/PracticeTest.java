@@ -76,6 +76,7 @@ class PracticeTest {
   // ---- size
 
   @Test
+  @Large
   void aLeaderThatWouldBeBusyFiveTimesOverIsDividedIntoPartitions() throws Exception {
     Design design =
         design(
@@ -163,6 +164,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void twoHundredThousandWritesASecondAreSpreadOverGroupsOfThree() throws Exception {
     String telemetry =
         """
@@ -239,6 +241,7 @@ class PracticeTest {
 
   /** Each copy of a value does the same work, whichever has proposed it. */
   @Test
+  @Large
   void whereAnyCopyProposesNoneHasTheWorkOfALeaderToShare() throws Exception {
     Design design =
         design(
@@ -286,6 +289,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void oneKeyThatNoMachineCarriesIsAConflictWithWhatHelps() throws Exception {
     Design design =
         design(
@@ -374,6 +378,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void anOperationSaysItsOwnConsistencyStalenessAndLatency() throws Exception {
     ClassDesign seats =
         decided(
@@ -402,6 +407,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void sessionsSeeTheirOwnWrites() throws Exception {
     String profile =
         """
@@ -525,6 +531,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void aWitnessDoesNotLeadWhereNoClientIs() throws Exception {
     ClassDesign journal =
         decided(
@@ -563,6 +570,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void aWriteIsOnTwoDisksWhereANodeMayFail() throws Exception {
     ClassDesign flags =
         decided(
@@ -592,6 +600,7 @@ class PracticeTest {
   // ---- availability
 
   @Test
+  @Large
   void anAvailabilityThatNobodyReachesIsAnsweredWithTheNearest() throws Exception {
     Conflict conflict =
         only(
@@ -670,6 +679,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void whatATeamRunsIsChosenAndWhatItAvoidsIsNot() throws Exception {
     String ledger =
         """
@@ -743,6 +753,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void onlyATeamThatKnowsItsLimitsGetsAnEngineForMachinesThatLie() throws Exception {
     Design design =
         design(
@@ -757,6 +768,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void readsThatMayBeOldAreNotLeftToOneCopyThatMayLie() throws Exception {
     String old = "rate: {near: 50, far: 30}, staleness: {maxMs: 60000}";
     ClassDesign settlements =
@@ -770,6 +782,7 @@ class PracticeTest {
   }
 
   @Test
+  @Large
   void whereThereAreTooFewPlacesForLiarsTheBoundIsNamed() throws Exception {
     Design design =
         design(TWO_REGIONS.formatted(10, 10) + CLEARING + "    durability: {byzantine: 2}\n");

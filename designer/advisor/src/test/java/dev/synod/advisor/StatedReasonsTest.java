@@ -136,6 +136,7 @@ class StatedReasonsTest {
   }
 
   @Test
+  @Large
   void aFailoverThatLosesWritesQualifiesTheConsistencyModel() throws Exception {
     ClassDesign cache =
         inOneRegion("Redis", "cache: true, reads: 900, writes: 90").classes().getFirst();

@@ -152,6 +152,7 @@ class UsualAnswersTest {
         """,
         "regions: [{id: campus, zones: [a, b]}]"
       })
+  @Large
   void twoPlacesGetOneSynchronousStandby(String places) throws Exception {
     Design design = design(places, ORDERS);
 
@@ -163,6 +164,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void eachRegionThatWritesAloneHasThreeCopies() throws Exception {
     Design design =
         design(
@@ -187,6 +189,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void classesAreNotPartedToSaveAFewDollars() throws Exception {
     Design design =
         design(
@@ -212,6 +215,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void theTeamsEngineKeepsEachClassThatItCanHold() throws Exception {
     Design design =
         design(
@@ -260,6 +264,7 @@ class UsualAnswersTest {
   }
 
   @Test
+  @Large
   void aConflictNamesNoServicesOfOtherClouds() throws Exception {
     Design design =
         design(

@@ -7,10 +7,12 @@ import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.Design.Conflict;
 import dev.synod.design.architecture.DesignDocument;
 import dev.synod.design.architecture.Finding;
+import dev.synod.testing.Large;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** The prose of a design names shorthands; its machine-readable keys stay expanded. */
+@Large
 class WrittenKeysTest {
 
   private static Design design(String top, String keys) throws Exception {

@@ -42,6 +42,7 @@ class CallTransactionsTest {
   }
 
   @Test
+  @Large
   void theLinesOfTheNoteGiveASagaWithoutDataClassesAndEndTheNote() throws Exception {
     String note =
         Examples.notices(trip("", "key")).stream()
@@ -187,6 +188,7 @@ class CallTransactionsTest {
   }
 
   @Test
+  @Large
   void ownersThatTheFilesDoNotSeparateGetANote() throws Exception {
     Design design =
         designWith(

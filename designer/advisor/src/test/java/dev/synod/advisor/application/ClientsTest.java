@@ -7,6 +7,7 @@ import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Finding;
 import dev.synod.design.architecture.ReadCache;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,7 @@ class ClientsTest {
   }
 
   @Test
+  @Large
   void aCacheIsOnlyInTheInstancesThatMakeItsReads() throws Exception {
     Design design =
         design("", "- {id: web, endpoints: [{id: show, rate: 90, calls: [items.get]}]}");

@@ -13,6 +13,7 @@ import dev.synod.design.architecture.Polling;
 import dev.synod.design.architecture.ServiceDesign;
 import dev.synod.design.architecture.ServiceDesign.Consumer;
 import dev.synod.design.architecture.ServiceDesign.Risk;
+import dev.synod.testing.Large;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,7 @@ class ConsumersTest {
   }
 
   @Test
+  @Large
   void aKeyThatNeedsMoreThanOneThreadIsUndecidedAndNeverCatchesUp() throws Exception {
     String clicks =
         "dataClasses: [{id: clicks, key: 'customer,id', columns: [{name: customer, hottest: %s}],"
@@ -242,6 +244,7 @@ class ConsumersTest {
           customer,day | ops: [{id: set, kind: write, key: customer, rate: 100, \
           keySkew: {zipf: 1, keys: 3}}] | 55
           """)
+  @Large
   void aTimeBucketInTheKeySpreadsNoEvents(String key, String keys, int perSecond) throws Exception {
     Design design =
         clicks("key: 'customer,day,id', %s, events: {key: '%s'}".formatted(keys, key), "");

@@ -11,6 +11,7 @@ import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ServiceDesign.Risk;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,7 @@ class CurrentRisksTest {
 
   @ParameterizedTest
   @CsvSource({"200, false", "750, true"})
+  @Large
   void currentPoolsAreSimulatedOnlyIfTheDatabaseAcceptsThem(int limit, boolean simulated)
       throws Exception {
     Requirements requirements =

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
 import dev.synod.design.architecture.ServiceDesign.Risk;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 /** The risks of data that is sharded already. */
@@ -19,6 +20,7 @@ class CurrentShardsTest {
 
   /** As at Slack on 2022-02-22, with assumed rates. */
   @Test
+  @Large
   void aLookupWithoutTheShardKeyLoadsEveryShardOnceTheCacheIsEmpty() throws Exception {
     Design design =
         designWith(

@@ -15,6 +15,7 @@ import dev.synod.design.architecture.ServiceDesign.Call;
 import dev.synod.design.architecture.ServiceDesign.Endpoint;
 import dev.synod.design.architecture.ServiceDesign.Prediction;
 import dev.synod.design.architecture.ServiceDesign.Retried;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -115,6 +116,7 @@ class EndpointPredictionsTest {
   }
 
   @Test
+  @Large
   void anAbsurdNumberOfCallsSaturates() throws Exception {
     String chain =
         IntStream.range(0, 90)

@@ -57,6 +57,7 @@ class RateLimitsTest {
   }
 
   @Test
+  @Large
   void theStepsOfASagaCountAndThoseOfAConsumerCanWait() throws Exception {
     String saga =
         "transactions: [{id: t, isolation: none, atomicity: none, steps: [app.join, mail.send]}]";

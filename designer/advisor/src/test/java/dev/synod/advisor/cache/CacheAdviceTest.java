@@ -158,6 +158,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void aCacheThatSavesLessThanItCostsToOperateIsNotProposed() throws Exception {
     Design design = design(MANAGED, PRODUCTS.replace("40k", "4k"));
 
@@ -195,6 +196,7 @@ class CacheAdviceTest {
   }
 
   @Test
+  @Large
   void evenlySpreadReadsOfManyKeysGetNoCache() throws Exception {
     String ops =
         "staleness: 1s, ops: [{id: get, kind: read, rate: 40k, keySkew: {zipf: 0, keys: 1e9}}]";

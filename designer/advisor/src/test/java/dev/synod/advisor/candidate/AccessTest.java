@@ -9,6 +9,7 @@ import dev.synod.design.architecture.Design.Status;
 import dev.synod.design.architecture.Design.Undecided;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.engines.catalog.EngineCatalogue;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class AccessTest {
   }
 
   @Test
+  @Large
   void anOutboxIsATableInThePostgresqlThatIsThere() throws Exception {
     Design design = design(OUTBOX);
 
@@ -67,6 +69,7 @@ class AccessTest {
 
   @ParameterizedTest
   @CsvSource({"aggregate, events.funnel", "read, events.ops"})
+  @Large
   void reportsOverMillionsOfRowsNeedAColumnStore(String kind, String open) throws Exception {
     Design design = design(ANALYTICS.formatted(kind));
 

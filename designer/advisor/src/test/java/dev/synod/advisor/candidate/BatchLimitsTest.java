@@ -68,6 +68,7 @@ class BatchLimitsTest {
           etcd      | kind: write, durationMs: 4s                   | fails after 7 s
           ZooKeeper | kind: read, durationMs: 15s                   | fails after 26 s
           """)
+  @Large
   void aRequestAboveTheLimitIsRefused(String engine, String operation, String limit)
       throws Exception {
     assertThat(design(engine, "us-east-1", operation).conflicts())

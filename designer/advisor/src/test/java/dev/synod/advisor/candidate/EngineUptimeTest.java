@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Predicted.Availability;
+import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
 
 class EngineUptimeTest {
@@ -30,6 +31,7 @@ class EngineUptimeTest {
   }
 
   @Test
+  @Large
   void aSlowerFailoverLowersThePrediction() throws Exception {
     // Their failovers take 60 s and 120 s.
     assertThat(share(design("Aurora PostgreSQL", "")))
@@ -37,6 +39,7 @@ class EngineUptimeTest {
   }
 
   @Test
+  @Large
   void aTargetThatOnlyAFasterFailoverMeetsIsReportedAsMissed() throws Exception {
     double reached = share(design("Aurora PostgreSQL", ""));
     String target = "slo: {availability: %s}";

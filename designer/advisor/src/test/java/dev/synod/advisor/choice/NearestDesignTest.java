@@ -38,6 +38,7 @@ class NearestDesignTest {
   }
 
   @Test
+  @Large
   void fourNinesInOneRegionGetADesignWithAlmostAsMuch() throws Exception {
     Design design = design("eu-west-1", "reads: 250, writes: 30, slo: {availability: 99.99%}");
 
@@ -56,6 +57,7 @@ class NearestDesignTest {
   }
 
   @Test
+  @Large
   void theValueThatIsMissedIsTheDesignsOwnUnderLoad() throws Exception {
     Design design = design("eu-west-1", "reads: 5, writes: 9k, slo: {write: 4ms}");
 

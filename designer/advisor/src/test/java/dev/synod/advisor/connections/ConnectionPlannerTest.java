@@ -71,6 +71,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void theStepsOfALocalTransactionShareOneCommitAndOneConnection() throws Exception {
     Requirements requirements =
         Examples.read(
@@ -153,6 +154,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void moreInstancesGetSmallerPoolsAndMaxConnectionsCoversThem() throws Exception {
     Connections few = connections(postgresql("machines", "application: {instances: 2}"));
     Connections many = connections(postgresql("machines", "application: {instances: 30}"));
@@ -233,6 +235,7 @@ class ConnectionPlannerTest {
   }
 
   @Test
+  @Large
   void aGivenPoolThatIsTooSmallIsReported() throws Exception {
     Design design = postgresql("machines", "application: {instances: 1, poolSize: 1}");
 

@@ -300,6 +300,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void anIsolatedTransactionThatOverloadsARowIsInfeasible() throws Exception {
     Conflict conflict = conflict(checkout(20, "serializable"));
 

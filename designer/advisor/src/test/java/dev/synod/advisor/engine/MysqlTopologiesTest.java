@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** MySQL and MariaDB teams keep their engine on their own servers. */
+@Large
 class MysqlTopologiesTest {
 
   private static Deployment deployment(String engine, String regions, String keys)
@@ -38,7 +39,6 @@ class MysqlTopologiesTest {
           MariaDB | lost, down | mariadb-galera
           Galera  | lost       | mariadb-galera
           """)
-  @Large
   void aDataCenterWithThreeZonesGetsReplicasOfTheTeamsEngine(
       String engine, String never, String configuration) throws Exception {
     String keys = "reads: 100, writes: 10, never: [%s]".formatted(never);
@@ -48,7 +48,6 @@ class MysqlTopologiesTest {
   }
 
   @Test
-  @Large
   void aGroupSpansNearbyRegionsToSurviveTheLossOfOne() throws Exception {
     Deployment group =
         deployment(

@@ -57,6 +57,7 @@ class PlatformTest {
   }
 
   @Test
+  @Large
   void machinesExcludeAServiceThatTheTeamHas() throws Exception {
     String have = "engines: {have: [DynamoDB]}";
 

@@ -148,6 +148,7 @@ class VerdictTest {
   }
 
   @Test
+  @Large
   void theDesignedPoolsFitTheDesignedConnectionLimit() throws Exception {
     Design design =
         design(
@@ -215,6 +216,7 @@ class VerdictTest {
   }
 
   @Test
+  @Large
   void theProposedSagaChargesOnlyAfterTheStepThatAnInvariantCanRefuse() throws Exception {
     assertThat(giftShop("", "").findings())
         .filteredOn(each -> each.rule().equals("half-done-request"))
@@ -225,6 +227,7 @@ class VerdictTest {
   }
 
   @Test
+  @Large
   void aStepThatAnInvariantCanRefuseIsNotRetriable() throws Exception {
     assertThat(giftShop("", "{to: stock.take, retriable: true}").conflicts())
         .singleElement()

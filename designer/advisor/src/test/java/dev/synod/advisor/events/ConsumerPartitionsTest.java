@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.advisor.Examples;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Assumption;
+import dev.synod.testing.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class ConsumerPartitionsTest {
           writes: 300k, events: 1                     | 300
           ops: [{id: add, kind: insert, rate: 500}, {id: bill, kind: replay, rate: 500, durationMs: 600, batchSize: 10}] | 60
           """)
+  @Large
   void thePartitionsCarryTwiceTheLoad(String keys, int partitions) throws Exception {
     assertThat(design(keys).topics().getFirst().settings().partitions()).isEqualTo(partitions);
   }

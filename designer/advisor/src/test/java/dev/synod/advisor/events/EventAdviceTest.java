@@ -190,6 +190,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void aTeamThatAvoidsKafkaGetsADatabaseAndIsToldWhatIsOpen() throws Exception {
     Design design = design(ONE + ", engines: {avoid: [Kafka]}", "writes: 50, events: 2");
 
@@ -240,6 +241,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void eachRegionGetsItsOwnTopicOnlyIfTheLatencyRequiresIt() throws Exception {
     String log = "writes: 50, events: 1";
 
@@ -287,6 +289,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void theEngineOfAClassDecidesBetweenALogAndAnOutbox() throws Exception {
     Design withReads = design(ONE, ORDERS + ", engine: Kafka");
 
@@ -333,6 +336,7 @@ class EventAdviceTest {
   }
 
   @Test
+  @Large
   void theOutboxIsNotCitedAsPartOfTheGivenSize() throws Exception {
     Design design = design(ONE + TEAM, ORDERS + ", events: 1, storageGb: 400, never: [duplicated]");
 

@@ -156,6 +156,7 @@ class AssumedFiguresTest {
   }
 
   @Test
+  @Large
   void aTargetThatEveryEngineMissesMovesNothing() throws Exception {
     Design design = having("PostgreSQL", "us-east-1", "platform: managed", available("99.998%"));
 
@@ -229,6 +230,7 @@ class AssumedFiguresTest {
 
   @ParameterizedTest
   @CsvSource({"5ms, false", "1s, true"})
+  @Large
   void replicasServeReadsOnlyIfTheBoundAllowsForTheirReplay(String bound, boolean replicas)
       throws Exception {
     Design design =

@@ -179,6 +179,7 @@ class IncumbentAdviceTest {
   }
 
   @Test
+  @Large
   void aPinnedEngineIsUsedOrItsLimitIsAConflict() throws Exception {
     assertThat(engines(design(ONE, have("PostgreSQL"), orders("engine: MongoDB"))))
         .containsExactly("MongoDB");

@@ -77,6 +77,7 @@ class StatedLimitsTest {
   }
 
   @Test
+  @Large
   void rejectedTopologiesCiteTheRequiredBoundAfterANarrowMiss() throws Exception {
     Design design =
         design(

@@ -86,6 +86,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void ownMachinesAreOrderedAtTheirPrice() throws Exception {
     Design design =
         design(
@@ -133,6 +134,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void coordinatorsRunOnTypesThatCanBeOrdered() throws Exception {
     Design design =
         design(
@@ -167,6 +169,7 @@ class MachineTypesTest {
   }
 
   @Test
+  @Large
   void machinesThatTheRequirementsDescribeHaveNoType() throws Exception {
     Design design = design("{readsPerSecond: 9000}");
 

@@ -12,6 +12,7 @@ import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.Basis;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.design.architecture.Environment;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,7 @@ class SchemeLatencyTest {
   }
 
   @Test
+  @Large
   void theCoarseGridsOfManyRegionsChangeLatenciesByLessThanAPercent() {
     CallRates demand = new CallRates(Map.of("r0", new CallRates.Rates(300, 100)));
     int regions = SchemeLatency.MOST_REGIONS_FOR_FINE_GRIDS;

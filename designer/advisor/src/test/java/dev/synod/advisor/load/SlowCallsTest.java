@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A design says what a long read does to standbys and to the calls that share its pool. */
+@Large
 class SlowCallsTest {
 
   private static Design design(String report) throws Exception {
@@ -34,7 +35,6 @@ class SlowCallsTest {
 
   @ParameterizedTest
   @CsvSource({"read", "aggregate"})
-  @Large
   void aLongReadOnAStandbyGetsANoticeAboutBloat(String kind) throws Exception {
     Design design = design("kind: %s, durationMs: 15min, staleness: 30min".formatted(kind));
 
@@ -48,7 +48,6 @@ class SlowCallsTest {
   }
 
   @Test
-  @Large
   void aReadOfSecondsOnAStandbyGetsANotice() throws Exception {
     Design design = design("kind: read, durationMs: 2s, staleness: 30min");
 

@@ -108,6 +108,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void batchesAreRuledOutIfTheyWouldLoseOrStarveAWrite() throws Exception {
     String closing =
         "transactions: [{id: sell, isolation: none, atomicity: required, steps: [items.close,"
@@ -121,6 +122,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void batchesAreRuledOutForWritersInAnotherRegion() throws Exception {
     Design design =
         Examples.decide(
@@ -140,6 +142,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aTeamWithoutEnginesGetsOneOnWhichAMoveRelievesTheRow() throws Exception {
     assertThat(
             move(Examples.decide(
@@ -187,6 +190,7 @@ class RowReliefTest {
   }
 
   @Test
+  @Large
   void aSequenceWithoutGapsIsBatched() throws Exception {
     Design design =
         design(

@@ -60,6 +60,7 @@ class PlannerTest {
   }
 
   @Test
+  @Large
   void theTightestLimitIsRelievedFirstAndAGainDoesNotCountAgainstTheLimit() throws Exception {
     Plan plan =
         plan(
@@ -128,6 +129,7 @@ class PlannerTest {
   }
 
   @Test
+  @Large
   void aCacheIsChosenForItsSavingUnlessReadsMustBeFresh() throws Exception {
     Plan stale = plan(catalog(20_000, "staleness: 60s"), 0);
     Plan fresh = plan(catalog(20_000, "never: [stale]"), 0);
@@ -140,6 +142,7 @@ class PlannerTest {
   }
 
   @Test
+  @Large
   void aDeclinedCacheIsQuotedWithTheTotalsOfWholeSystems() throws Exception {
     Plan plain = plan(catalog(4_000, "staleness: 60s"), 10);
     Plan cached = plan(catalog(4_000, "staleness: 60s, readCache: {kind: in-process}"), 10);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Quorums, duals, resilience and failure probabilities against all sets of up to 7 nodes. */
 @Scaled
+@Large
 class QuorumPropertyTest {
 
   private static final int CASES = Cases.of(300, 1_200);
@@ -49,7 +50,6 @@ class QuorumPropertyTest {
   }
 
   @Test
-  @Large
   void minimalQuorumsAreThoseOfAllSets() {
     for (int seed = 0; seed < CASES; seed++) {
       QuorumExpression expression = new RandomQuorums(seed).expression(NODES, 3);
@@ -77,7 +77,6 @@ class QuorumPropertyTest {
   }
 
   @Test
-  @Large
   void resilienceIsTheMostFailuresThatLeaveAQuorum() {
     for (int seed = 0; seed < CASES; seed++) {
       QuorumExpression expression = new RandomQuorums(seed).expression(NODES, 3);
@@ -98,7 +97,6 @@ class QuorumPropertyTest {
   }
 
   @Test
-  @Large
   void resilientQuorumsAreMinimalAmongThoseThatSurvive() {
     for (int seed = 0; seed < CASES; seed++) {
       RandomQuorums random = new RandomQuorums(seed);
@@ -112,7 +110,6 @@ class QuorumPropertyTest {
   }
 
   @Test
-  @Large
   void failureProbabilitiesAreSumsOverAllSets() {
     for (int seed = 0; seed < CASES; seed++) {
       RandomQuorums random = new RandomQuorums(seed);

@@ -18,6 +18,7 @@ import org.ojalgo.optimisation.Variable;
  * not only the minimal ones, and against random strategies.
  */
 @Scaled
+@Large
 class StrategyPropertyTest {
 
   private static final int CASES = Cases.of(200, 700);
@@ -147,7 +148,6 @@ class StrategyPropertyTest {
   }
 
   @Test
-  @Large
   void optimaAreThoseOverAllSetsThatSurvive() {
     int infeasible = 0;
     for (int seed = 0; seed < CASES; seed++) {

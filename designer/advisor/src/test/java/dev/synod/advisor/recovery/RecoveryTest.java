@@ -108,6 +108,7 @@ class RecoveryTest {
   }
 
   @Test
+  @Large
   void azureCopiesBackupsToThePairedRegionAtAPrice() throws Exception {
     Deployment azure =
         design("westeurope, francecentral, northeurope", MANAGED, "1h", "4h")
@@ -129,6 +130,7 @@ class RecoveryTest {
   }
 
   @Test
+  @Large
   void rdsIsChosenSinceAuroraWouldNeedASecondCluster() throws Exception {
     Deployment aws =
         design("eu-west-1, eu-central-1", MANAGED, "1h", "4h").deployments().getFirst();
@@ -176,6 +178,7 @@ class RecoveryTest {
   }
 
   @Test
+  @Large
   void aBackupHostInTheOtherRegionIsInTheBill() throws Exception {
     Design design =
         Examples.decide(
@@ -271,6 +274,7 @@ class RecoveryTest {
   }
 
   @Test
+  @Large
   void cosmosDbReplicasMeetNoRpoBelowFifteenMinutes() throws Exception {
     String cosmos = "platform: managed\nengines: {have: [Cosmos DB]}";
 

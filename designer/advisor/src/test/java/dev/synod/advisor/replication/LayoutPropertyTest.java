@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.synod.core.topology.Place;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class LayoutPropertyTest {
 
   @Test
+  @Large
   void countsAreThoseOfAllStates() {
     for (int seed = 0; seed < Cases.of(125, 500); seed++) {
       Layout layout = Topologies.layout(new Draws(seed), 5);

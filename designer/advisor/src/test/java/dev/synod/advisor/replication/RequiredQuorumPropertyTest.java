@@ -9,6 +9,7 @@ import dev.synod.core.topology.Place;
 import dev.synod.design.architecture.ClassDesign.Access;
 import dev.synod.partitioning.hash.Draws;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +129,7 @@ class RequiredQuorumPropertyTest {
   }
 
   @Test
+  @Large
   void operationsCompleteAsOftenAsInAllStates() {
     for (int seed = 0; seed < Cases.of(125, 500); seed++) {
       Draws draws = new Draws(seed);

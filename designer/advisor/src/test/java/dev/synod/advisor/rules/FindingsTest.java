@@ -66,6 +66,7 @@ class FindingsTest {
   }
 
   @Test
+  @Large
   void growthBeyondTheStorageIsTheFirstWarningOfItsDataClass() throws Exception {
     Design design =
         design(

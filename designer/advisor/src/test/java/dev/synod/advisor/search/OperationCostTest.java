@@ -66,6 +66,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void aMeasuredPointReadSetsTheSpeedOfItsEngineOnly() throws Exception {
     String nodes = "nodes: {types: [{name: host, processors: 2, memoryGb: 32}], overrides: [{%s}]}";
     String load = items("{id: get, kind: read, rate: 1000}", "{id: put, kind: write, rate: 300}");
@@ -117,6 +118,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void moreProcessorsShortenTheQueueAndNotTheStatement() throws Exception {
     String reports = items("{id: report, kind: read, rate: 10, durationMs: 90}", PUT);
     Latency few = latency(design(host(2), reports), Access.READ);
@@ -148,6 +150,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void aMeasuredPointReadShortensTheLockOfAHotRow() throws Exception {
     String nodes = "nodes: {types: [{name: host, processors: 2, memoryGb: 32}], overrides: [%s]}";
     String hot = items("{id: put, kind: write, rate: 5, keySkew: {zipf: 0, keys: 1}}");
@@ -211,6 +214,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void readsOfDataThatExceedsTheMemoryWaitForTheDisk() throws Exception {
     String small = items("{id: get, kind: read, rate: 100}", PUT);
     Latency cached = latency(design(host(8), small), Access.READ);
@@ -221,6 +225,7 @@ class OperationCostTest {
 
   /** ThingsBoard reports 27% of 2 vCPUs for such a load, in its performance comparison. */
   @Test
+  @Large
   void batchedWritesNeedFewProcessorsAndFewConnections() throws Exception {
     String rows = "{id: add, kind: insert, rate: 3000, sizeBytes: 100%s}";
     Design batched = design(host(2), items(rows.formatted(", batchSize: 100")));
@@ -234,6 +239,7 @@ class OperationCostTest {
   }
 
   @Test
+  @Large
   void aBatchLocksAHotRowOnce() throws Exception {
     String rows = "{id: add, kind: write, rate: 1000, keySkew: {zipf: 0, keys: 1}%s}";
 

@@ -200,6 +200,7 @@ class ManagedServiceTest {
   }
 
   @Test
+  @Large
   void throughputIsOrderedForTheLoadWithRoomForPeaks() throws Exception {
     String load = "reads: 10000\n    writes: 3000";
     // Strong reads take two units of a kilobyte, and writes about five: 34,850 are 70 % of these.

@@ -120,6 +120,7 @@ class ManagedSqlTopologyTest {
   }
 
   @Test
+  @Large
   void distantClientsGetAReadReplica() throws Exception {
     Deployment rds =
         deployment(

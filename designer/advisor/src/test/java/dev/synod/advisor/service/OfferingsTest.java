@@ -99,6 +99,7 @@ class OfferingsTest {
   }
 
   @Test
+  @Large
   void machinesMayBeOfAnotherGenerationInEachRegion() throws Exception {
     Design design =
         design(
@@ -132,6 +133,7 @@ class OfferingsTest {
 
   @ParameterizedTest
   @CsvSource({"RDS for PostgreSQL, 0.159", "RDS for MySQL, 0.152"})
+  @Large
   void eachEngineHasItsOwnPrices(String engine, double dollars) throws Exception {
     Design design =
         Examples.decide(
@@ -183,6 +185,7 @@ class OfferingsTest {
 
   @ParameterizedTest
   @CsvSource({"brazilsouth, southcentralus, 1", "canadacentral, canadaeast, 0"})
+  @Large
   void restrictionsOfAnAzureRegionAreNoted(String home, String away, int notices) throws Exception {
     Design design =
         design(

@@ -56,6 +56,7 @@ class ServiceTopologyTest {
   }
 
   @Test
+  @Large
   void cosmosDbReplicatesAsynchronouslyOnlyWithSessionConsistency() throws Exception {
     Design design =
         acrossTheAtlantic("never: [duplicated], staleness: {maxMs: 5s}, slo: {read: {p99Ms: 25}}");
@@ -163,6 +164,7 @@ class ServiceTopologyTest {
   }
 
   @Test
+  @Large
   void anAddedSpannerReplicaIsPaidFor() throws Exception {
     Deployment spanner =
         design(

@@ -29,6 +29,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void oneNodeGetsTheIndexAndStillHasARanking() throws Exception {
     String orders =
         """
@@ -81,6 +82,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void aDominantTenantHasItsFiguresAndATransactionStaysInOneDeployment() throws Exception {
     Design design =
         design(
@@ -194,6 +196,7 @@ class ShardDesignTest {
   }
 
   @Test
+  @Large
   void cassandraCannotSplitTheHottestPartition() throws Exception {
     String messages =
         """

@@ -57,6 +57,7 @@ class EnginePracticeTest {
   }
 
   @Test
+  @Large
   void aLargeClusterHasFewerLargerNodesAtAboutTheSamePrice() throws Exception {
     String keys =
         "reads: 100k, writes: 20k, storageGb: 6000, never: [lost, down], conflict: {semantics:"

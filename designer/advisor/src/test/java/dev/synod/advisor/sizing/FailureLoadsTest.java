@@ -135,6 +135,7 @@ class FailureLoadsTest {
   }
 
   @Test
+  @Large
   void selfHostedNodesShareTheReadsOfTheLostRegion() throws Exception {
     Deployment own =
         design(
@@ -194,6 +195,7 @@ class FailureLoadsTest {
   }
 
   @Test
+  @Large
   void theNodesThatRemainAfterTwoFailuresCarryTheLoad() throws Exception {
     Deployment own =
         design(

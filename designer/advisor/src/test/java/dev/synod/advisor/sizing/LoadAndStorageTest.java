@@ -84,6 +84,7 @@ class LoadAndStorageTest {
   }
 
   @Test
+  @Large
   void selfManagedNodesGetVolumesWithFreeSpace() throws Exception {
     Design design = design("PostgreSQL", INSERTS + ", expiresAfter: 30d", "platform: machines");
 
@@ -147,6 +148,7 @@ class LoadAndStorageTest {
   }
 
   @Test
+  @Large
   void dynamodbIsProvisionedForASteadyLoadAndOnDemandForAPeakedOne() throws Exception {
     Design steady = design("Amazon DynamoDB", "reads: 7000, writes: 1400", "");
     Design peaked = design("Amazon DynamoDB", "reads: 7000, writes: 1400", "peakFactor: 3");
@@ -159,6 +161,7 @@ class LoadAndStorageTest {
   }
 
   @Test
+  @Large
   void aSmallTableStaysOnDemand() throws Exception {
     assertThat(provisioned(design("Amazon DynamoDB", "reads: 100, writes: 10", ""))).isNull();
   }

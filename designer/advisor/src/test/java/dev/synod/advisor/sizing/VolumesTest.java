@@ -83,6 +83,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void aLoadBeyondEveryInstanceIsRefusedForThatReason() throws Exception {
     // A key that changes rules out shards.
     String keys = "storageGb: 500, columns: [{name: id, changes: true}], " + writes(3_000, "200kB");
@@ -151,6 +152,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void aManagedClassThatIsPinnedForADataClassIsOrdered() throws Exception {
     String top =
         "platform: managed\nnodes: {overrides: [{dataClass: files, type: db.m7g.4xlarge}]}";
@@ -185,6 +187,7 @@ class VolumesTest {
   }
 
   @Test
+  @Large
   void theDiskThatRemainsAfterAFailureCarriesAllReads() throws Exception {
     Design design =
         managed(

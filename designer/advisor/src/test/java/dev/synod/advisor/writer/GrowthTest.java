@@ -27,6 +27,7 @@ class GrowthTest {
   }
 
   @Test
+  @Large
   void largerMachinesFollowWhenTheirLimitIsReached() throws Exception {
     List<Growth> steps = design("2k", "400", "2x a year").totals().growth();
 

@@ -192,7 +192,7 @@ class TiersTest {
         static Object kept;
         @Test void allocates() { for (int mb = 0; mb < 200; mb++) kept = new byte[1_000_000]; }
         @Test void sharesSetup() {
-          dev.synod.testing.stage.CostRecorder.runShared(() -> kept = new byte[300_000_000]);
+          dev.synod.testing.stage.SharedSetup.run(() -> kept = new byte[300_000_000]);
         }
         @Test void forks() throws Exception { AnotherJvm.run(GreedyTest.class, java.util.List.of()); }
         public static void main(String[] arguments) {}

@@ -13,7 +13,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
@@ -33,8 +32,6 @@ public final class CostRecorder implements TestExecutionListener {
   /** A system property, because a test can start a launcher in another class loader. */
   private static final String RUNNING = "synod.tests.running";
 
-  private static final AtomicLong SHARED_BYTES = new AtomicLong();
-
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Long> bytes = new TreeMap<>();
 
@@ -47,17 +44,6 @@ public final class CostRecorder implements TestExecutionListener {
   private boolean isOutermost;
   private volatile @Nullable StartedPrograms programs;
   private long allocated;
-
-  /**
-   * Runs setup that all modules share, such as unpacking a server. No test pays for its allocation,
-   * because which module needs it first differs between runs.
-   */
-  public static void runShared(Runnable setup) {
-    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long before = threads.getCurrentThreadAllocatedBytes();
-    setup.run();
-    SHARED_BYTES.addAndGet(threads.getCurrentThreadAllocatedBytes() - before);
-  }
 
   static boolean isInTest() {
     return Boolean.getBoolean(RUNNING);
@@ -152,6 +138,6 @@ public final class CostRecorder implements TestExecutionListener {
 
   private static long allocatedBytes() {
     return ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getTotalThreadAllocatedBytes()
-        - SHARED_BYTES.get();
+        - SharedSetup.allocatedBytes();
   }
 }

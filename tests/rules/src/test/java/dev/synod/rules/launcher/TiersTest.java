@@ -70,7 +70,7 @@ class TiersTest {
             "tests/support/src/main/java/dev/synod/testing/Summary.java")) {
       project.copy(file);
     }
-    project.write("build/launcher/test-programs", "install_test_programs() { :; }");
+    project.write("build/launcher/test-programs", "programs=/none; install_test_programs() { :; }");
     project.write(".mvn/maven.config", "-Dmaven.repo.local=" + repository());
   }
 

@@ -73,6 +73,8 @@ final class KeyPolicy {
           Requests to '%s' take effect once only under these conditions, which Synod cannot check:
             - The service honors each idempotency key for %s (key-lifetime).
             - The HTTP client follows no redirects, which can turn a POST into a successful GET.
+            - An attempt sends no request again after a lost response; only the call does.
+            - HttpCalls.requireAvailable gets each response to a request with a key, and no other.
             - Code that skips finished requests in a retry gives each request its own name or key.
             - A compensation repeats its action's request only with the unchanged step key.
             - No client reuses the key of an idempotent request, even after its retention.\

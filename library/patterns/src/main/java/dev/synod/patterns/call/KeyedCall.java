@@ -76,15 +76,19 @@ final class KeyedCall {
     /** Whether the latest response shows that its request has had no effect. */
     boolean isRejected;
 
-    /** Whether this attempt, or a call in it, has passed a response to Synod. */
-    volatile boolean isChecked;
+    /** The delay that the latest response asks for. */
+    Duration retryAfter = Duration.ZERO;
+
+    /** Whether Synod has seen the response that explains how the attempt ends. */
+    volatile boolean isExplained;
 
     void requireResult(int latest, Function<String, Optional<String>> header)
         throws UnavailableException {
       hasSentAgain |= status >= SERVER_ERROR && latest != status;
       followsArrival |= hasSentAgain;
       status = latest;
-      isChecked = true;
+      retryAfter = status >= 400 ? HttpCalls.retryAfter(header) : Duration.ZERO;
+      isExplained = true;
       isRejected = status == TOO_MANY_REQUESTS;
       // Clients throw for no redirect, although only these two say that the request was processed.
       if (status / 100 == 3 && status != 303 && status != 304 && StrictMode.isEnabled()) {
@@ -104,7 +108,7 @@ final class KeyedCall {
               || header.apply(REPLAYED).filter("true"::equalsIgnoreCase).isPresent();
       boolean isBusy = status == CONFLICT && header.apply("Retry-After").isPresent() && !isResult;
       if (isBusy || (!isResult && isInDoubt(followsArrival, status))) {
-        throw new UnavailableException(unknownOutcome(status), HttpCalls.retryAfter(header));
+        throw new UnavailableException(unknownOutcome(status), retryAfter);
       }
       isRejected = true;
     }
@@ -116,8 +120,8 @@ final class KeyedCall {
       } else if (result != null) {
         keys.checkResponseIn(result);
       }
-      if ((status == TOO_MANY_REQUESTS || status >= SERVER_ERROR) && StrictMode.isEnabled()) {
-        throw new UncheckedIOException(new UnavailableException("status " + status));
+      if (isUnavailable() && StrictMode.isEnabled()) {
+        throw new UncheckedIOException(new UnavailableException("status " + status, retryAfter));
       }
       answered = true;
     }
@@ -130,11 +134,15 @@ final class KeyedCall {
       } else if (causesOf(failure).anyMatch(KeyedCall::isLostResponse)) {
         isRejected = false;
       }
+      // A client can resend after such a response, so its exception may be about a later one.
+      if (isUnavailable()) {
+        isExplained = false;
+      }
       keys.checkResponseIn(failure);
-      if (!isChecked
+      if (!isExplained
           && StrictMode.isEnabled()
           && mayPassForRefusal(failure)
-          && isInDoubt(followsArrival, 0)) {
+          && isInDoubt(followsArrival || status >= SERVER_ERROR, 0)) {
         throw unknown(
             ("%s does not show whether an earlier request with the key %s has taken effect."
                     + " Pass the response's status to HttpCalls.requireAvailable in the attempt's"
@@ -142,6 +150,10 @@ final class KeyedCall {
                 .formatted(failure.getClass().getName(), key),
             failure);
       }
+    }
+
+    boolean isUnavailable() {
+      return status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;
     }
 
     void end() {
@@ -152,8 +164,8 @@ final class KeyedCall {
         arrivals.decrementAndGet();
         counted.close();
       }
-      if (enclosing != null && isChecked) {
-        enclosing.isChecked = true;
+      if (enclosing != null && (isExplained || status != 0)) {
+        enclosing.isExplained = true;
       }
     }
   }
@@ -282,7 +294,8 @@ final class KeyedCall {
     return new UncheckedIOException(unknown);
   }
 
-  private static Stream<Throwable> causesOf(Throwable failure) {
+  /** Returns a failure and its causes, the outermost first. */
+  static Stream<Throwable> causesOf(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 

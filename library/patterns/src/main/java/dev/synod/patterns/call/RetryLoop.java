@@ -211,9 +211,7 @@ final class RetryLoop {
   private boolean waitBeforeRetry(Exception failure) {
     long wait = policy.backoff().waitNanos(attempts, lastWait);
     lastWait = wait;
-    if (failure instanceof UnavailableException unavailable) {
-      wait += unavailable.retryAfterNanos();
-    }
+    wait += UnavailableException.retryAfterNanosIn(failure);
     next = policy.deadlines().reading();
     if (due - next <= wait || isThrottled()) {
       return false;

@@ -31,7 +31,11 @@ public final class UnavailableException extends IOException {
     return retryAfterNanos == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(retryAfterNanos));
   }
 
-  long retryAfterNanos() {
-    return retryAfterNanos;
+  /** Returns the delay that a failure or one of its causes asks for, or zero. */
+  static long retryAfterNanosIn(Exception failure) {
+    return KeyedCall.causesOf(failure)
+        .mapToLong(cause -> cause instanceof UnavailableException it ? it.retryAfterNanos : 0)
+        .max()
+        .orElse(0);
   }
 }

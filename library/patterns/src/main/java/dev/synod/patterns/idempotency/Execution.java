@@ -174,7 +174,6 @@ final class Execution<T> {
 
   /** Prepares to replace an entry. An unfinished attempt passes on its keys and its start. */
   private void follow(Optional<Entry> replaced) {
-
     unfinished =
         replaced
             .filter(entry -> !entry.released() && isKept(entry))

@@ -66,6 +66,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The keys of strict mode derive from the identity of a run, and not from a request's body. */
@@ -380,6 +381,9 @@ class StrictKeysTest {
     "504 409; 409; 409, does not show whether",
     "401 lost; 409; 409, does not show whether",
     "lost; sdk; sdk, does not show whether",
+    "500 sdk; 409; 409, does not show whether",
+    "lost; 429 sdk; 504 sdk, does not show whether",
+    "429 !, declined",
     "503; 200 !, declined",
     "401 404 !, declined"
   })
@@ -405,6 +409,25 @@ class StrictKeysTest {
                 }));
 
     assertThat(failure == null ? "paid" : failure.getMessage()).contains(outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {409, 429, 503})
+  void aReturnedResponseIsNotRetriedBeforeItsRetryAfter(int status) throws Exception {
+    try (var shop = new Shop(Dialect.STRIPE)) {
+      Calls bank = shop.bank.policies().to("outer");
+      List<String> sent = new ArrayList<>();
+
+      assertThatThrownBy(() ->
+              bank.keyed(
+                  KEY,
+                  key -> {
+                    sent.add(key.value());
+                    return ResponseEntity.status(status).header("Retry-After", "86400").build();
+                  }))
+          .hasMessageContaining("status " + status);
+      assertThat(sent).hasSize(1);
+    }
   }
 
   private static void pass(int status, boolean isCaught) throws UnavailableException {

@@ -17,6 +17,8 @@
 
   <properties>
     <java.module>dev.synod.agent</java.module>
+    <!-- The tests load rewritten classes. -->
+    <synod.tests.verifier/>
   </properties>
 
   <!-- The jar contains its own ASM under another package name, so users do not inherit these. -->
@@ -115,6 +117,32 @@
                   <shadedPattern>dev.synod.agent.asm</shadedPattern>
                 </relocation>
               </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- An unchanged jar keeps its time. Otherwise each build would compile the dependent modules. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>keep-time</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="jar" value="${project.build.finalName}.jar"/>
+                <property name="kept" value="${project.build.directory}/kept"/>
+                <copy todir="${kept}" overwrite="true">
+                  <fileset dir="${project.build.directory}" includes="${jar}">
+                    <different targetdir="${kept}"/>
+                  </fileset>
+                </copy>
+                <copy file="${kept}/${jar}" todir="${project.build.directory}" overwrite="true" preservelastmodified="true"/>
+              </target>
             </configuration>
           </execution>
         </executions>

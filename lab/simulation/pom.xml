@@ -21,6 +21,8 @@
     <synod.tests.agent>agent</synod.tests.agent>
     <!-- The version that Spring Boot selects, in place of the project's own. -->
     <micrometer.version>1.18.0</micrometer.version>
+    <!-- The tests load rewritten classes. -->
+    <synod.tests.verifier/>
   </properties>
 
   <dependencyManagement>

@@ -17,6 +17,8 @@
 
   <properties>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <!-- Verification loads classes, and so shows a missing optional dependency. -->
+    <synod.tests.verifier/>
   </properties>
 
   <dependencyManagement>

@@ -79,6 +79,7 @@ class ProvePatternTest {
   }
 
   @Test
+  @Large
   void aViolationOfALockOnAnAsynchronousStoreHasAWitness() {
     assertWitness("lock", "guarded-exclusion", "one-holder");
   }

@@ -113,6 +113,7 @@ class SagaCommandTest {
   }
 
   @Test
+  @Large
   void missingStoreIsNamedWithoutPassword() {
     Synod.Outcome outcome =
         Synod.run("saga", "list", "--store", "jdbc:h2:file:" + folder + "/none;PASSWORD=secret");

@@ -157,6 +157,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void tasksThatAreDelayedOrBehindTheirKeyAreExplained() throws Exception {
     try (TaskStore store = create(h2())) {
       Tasks<Mail> mails = TaskQueues.over(store).of("mail", Mail.class);
@@ -190,6 +191,7 @@ class TaskCommandTest {
   }
 
   @Test
+  @Large
   void aCommandOpensOneSession() throws Exception {
     DataSource database = h2();
     fill(create(database));

@@ -91,6 +91,7 @@ class QuorumReadsTest {
   }
 
   @Test
+  @Large
   void singleReplicasMissOne() {
     DesignScenario scenario = scenario(1);
 

@@ -108,6 +108,7 @@ class HotRowTest {
   }
 
   @Test
+  @Large
   void anIdempotencyRecordInTheTransactionAddsTwoRoundTrips() throws Exception {
     assertHeld(design("PostgreSQL", one("rmw", 1) + COUNTER, CONSTANT), 4.35 + 2 * 2);
   }

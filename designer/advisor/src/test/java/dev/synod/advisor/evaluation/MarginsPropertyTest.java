@@ -100,6 +100,7 @@ class MarginsPropertyTest {
   }
 
   @Test
+  @Large
   void theSystemsAreOnBothSidesOfTheirLimits() throws Exception {
     Set<Status> seen = new TreeSet<>();
     for (int seed : seeds().toArray()) {

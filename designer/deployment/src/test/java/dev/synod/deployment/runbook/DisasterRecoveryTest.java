@@ -165,6 +165,7 @@ class DisasterRecoveryTest {
   }
 
   @Test
+  @Large
   void cloudSqlKeepsBackupsInItsOwnRegionByDefault() {
     List<DataClass> data = List.of(Sample.REQUIREMENTS.dataClasses().getFirst());
     Sample.Files files =

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lookups on PostgreSQL, by the schema and the statements of the page. */
+@Large
 class LookupsTest {
 
   private static final String DATA =
@@ -114,7 +115,6 @@ class LookupsTest {
   }
 
   @Test
-  @Large
   void theGeneratedJavaBindsTheValuesAndTheRange(@TempDir Path folder) throws Exception {
     assertThat(GeneratedJava.complaints(folder, FILES.all())).isEmpty();
     try (URLClassLoader loader =
@@ -135,7 +135,6 @@ class LookupsTest {
 
   @ParameterizedTest
   @CsvSource({"redis, Redis", "etcd, etcd", "cassandra, Cassandra", "dynamodb, DynamoDB"})
-  @Large
   void anEngineWithoutTheIndexSaysSo(String id, String engine) {
     Sample.Files files =
         Sample.oneServer(id, engine, "7").files(DATA.replaceAll(".*kind: top.*\n", ""));

@@ -86,6 +86,7 @@ class RealServersTest {
   }
 
   @Test
+  @Large
   void anApplicationWithoutDatabaseAndCallsIsAnError() {
     assertThat(Launch.failure(Cases.class, "noDataSource"))
         .hasMessageContaining("has no DataSource bean");

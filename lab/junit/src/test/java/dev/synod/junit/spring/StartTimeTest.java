@@ -288,6 +288,7 @@ class StartTimeTest {
   }
 
   @Test
+  @Large
   void aTestThatSetsItsStartIsToldWhatIsOnAnotherClock(CapturedOutput output) {
     ORIGINAL.update(COUPON);
     Launch.passes(InDatabase.class, "existingInMarch");

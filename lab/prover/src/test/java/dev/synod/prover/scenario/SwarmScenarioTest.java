@@ -107,6 +107,7 @@ class SwarmScenarioTest {
 
   @ParameterizedTest
   @CsvSource({"raft, false", "pbft, true"})
+  @Large
   void onlySomeProtocolsHaveToGoOnWhenTheNetworkStaysSlow(String protocol, boolean goesOn) {
     Family family = Families.named(protocol).orElseThrow();
     Scenario slow = new SwarmScenario(family, 4, FaultMix.parse("slow-network=100"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.junit.Network;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
+import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -117,6 +118,7 @@ class MonitorsTest {
   }
 
   @Test
+  @Large
   void methodsAndBlocksExcludeEachOtherAlsoWhenTheyThrow() {
     SEEDS.explore(run -> {
       Counter counter = new Counter();
@@ -151,6 +153,7 @@ class MonitorsTest {
   }
 
   @Test
+  @Large
   void notifyingAllWaitersLosesNone() {
     SEEDS.explore(run -> exchange(run, new Slot(true)));
   }
@@ -245,6 +248,7 @@ class MonitorsTest {
   }
 
   @Test
+  @Large
   void aRemoteCallCanBeMadeUnderAMonitorOfTheJdk() {
     Network network = Network.of(Duration.ofMillis(1), Duration.ofMillis(9));
     SEEDS.explore(run -> {

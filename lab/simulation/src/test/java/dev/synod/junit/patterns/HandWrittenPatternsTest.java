@@ -59,6 +59,7 @@ class HandWrittenPatternsTest {
   }
 
   @Test
+  @Large
   void compensationThatIsRegisteredAfterItsStepMissesALostResponse() {
     assertFound(
             run -> {

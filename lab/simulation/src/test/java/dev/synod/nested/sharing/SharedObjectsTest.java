@@ -330,6 +330,7 @@ class SharedObjectsTest {
   }
 
   @Test
+  @Large
   void aSharedBufferFailsOnlyIfItsRangesOverlap() {
     Simulation seeds = Simulation.seeds(20);
     assertThat(seeds.explore(writesBytesApart(1)).caveats())
@@ -351,6 +352,7 @@ class SharedObjectsTest {
   }
 
   @Test
+  @Large
   void theCollectionsOfTheTestAndOfItsFakesAreNotChecked() {
     List<Integer> results = new ArrayList<>();
     SEEDS.explore(run -> {

@@ -145,6 +145,7 @@ class ThreadLocalsTest {
   }
 
   @Test
+  @Large
   void theLoggingContextAndAChangedInitialValueLeakToo() {
     assertThatThrownBy(() -> SEEDS.explore(test(Shop::log))).hasMessageContaining("{user=acme}");
     assertThatThrownBy(() -> SEEDS.explore(test(Shop::add)))
@@ -161,6 +162,7 @@ class ThreadLocalsTest {
   }
 
   @Test
+  @Large
   void aValueThatTheTestSetsInPlaceOfAFilterDoesNotLeak() {
     SEEDS.explore(run -> {
       Shop shop = new Shop(run);
@@ -188,6 +190,7 @@ class ThreadLocalsTest {
   }
 
   @Test
+  @Large
   void aHelperOfTheTestNeedNotBeStatic() {
     Tenants tenants = new Tenants();
     Endpoint prepared =

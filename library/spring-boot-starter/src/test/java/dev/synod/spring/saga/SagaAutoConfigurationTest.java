@@ -69,6 +69,7 @@ class SagaAutoConfigurationTest {
   }
 
   @Test
+  @Large
   void twoSagasWithOneNameFailTheStartup() {
     Applications.withDatabase()
         .withUserConfiguration(Shop.class, Refunds.class)

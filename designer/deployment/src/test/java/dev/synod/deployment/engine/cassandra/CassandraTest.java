@@ -144,6 +144,7 @@ class CassandraTest {
   }
 
   @Test
+  @Large
   void onlyATimeSeriesThatCanOutgrowAPartitionGetsBucketAdvice() {
     Sample one = sample(machine("a", Role.VOTER));
     Sample.Files large = one.files(TOKENS);

@@ -11,6 +11,7 @@ import dev.synod.design.architecture.ClassDesign.Scheme;
 import dev.synod.design.architecture.Deployment.Role;
 import dev.synod.fixtures.Ports;
 import dev.synod.fixtures.Program;
+import dev.synod.testing.Large;
 import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +72,7 @@ class GroupReplicationTest {
   }
 
   @Test
+  @Large
   void readsAreConfirmedByTheGroupOnlyIfStaleReadsAreForbidden() {
     assertThat(address(files("lost, stale"))).contains("group_replication_consistency='BEFORE'");
     assertThat(address(files("lost"))).doesNotContain("group_replication_consistency");

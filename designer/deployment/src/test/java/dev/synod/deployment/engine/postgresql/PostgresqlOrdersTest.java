@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A queue, a ranking and expiry on PostgreSQL, by the statements of the page. */
 @Essential
+@Large
 class PostgresqlOrdersTest {
 
   private static final Sample SAMPLE = Sample.oneServer("postgresql", "PostgreSQL", "17");
@@ -35,7 +36,6 @@ class PostgresqlOrdersTest {
   }
 
   @Test
-  @Large
   void eachJobIsTakenOnceByWhoeverComesFirst() throws Exception {
     server.execute(
         "insert into jobs (id, value) select i, '{}' from generate_series(1, 400) i;"
@@ -56,7 +56,6 @@ class PostgresqlOrdersTest {
   }
 
   @Test
-  @Large
   void aTakenJobIsFoundByTheIndexHoweverManyAreNotDue() throws SQLException {
     server.execute(
         "insert into jobs (id, value, due)"
@@ -83,7 +82,6 @@ class PostgresqlOrdersTest {
   }
 
   @Test
-  @Large
   void theGeneratedJavaCallsTheStatements(@TempDir Path classes) throws Exception {
     server.execute(
         "insert into jobs (id, value, due) values ('first', '{}', now() - interval '1 day');"

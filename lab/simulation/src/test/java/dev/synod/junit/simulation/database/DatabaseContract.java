@@ -16,6 +16,7 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
 import dev.synod.testing.Cases;
+import dev.synod.testing.Large;
 import dev.synod.testing.Scaled;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -138,6 +139,7 @@ abstract class DatabaseContract implements OpenConnectionContract, RowsContract 
 
   @Scaled
   @Test
+  @Large
   void lockedDepositsSurviveAllFaults() {
     Coverage coverage =
         Simulation.seeds(Cases.of(6, 20))

@@ -226,6 +226,7 @@ class H2SimulationTest extends DatabaseContract {
   }
 
   @Test
+  @Large
   void aDatabaseThatCannotBeReachedIsNamedWithoutItsPassword() {
     try (var absent = Servers.pool("jdbc:h2:mem:absent;IFEXISTS=TRUE;PASSWORD=secret", 1)) {
       assertThatThrownBy(() -> withoutFaults(1).run(run -> run.jdbc(absent)))

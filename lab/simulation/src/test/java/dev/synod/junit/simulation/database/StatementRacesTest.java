@@ -92,6 +92,7 @@ class StatementRacesTest {
   }
 
   @Test
+  @Large
   void twoRequestsInsertARowThatDoesNotExist() {
     assertThatThrownBy(() ->
             withoutFaults(2)

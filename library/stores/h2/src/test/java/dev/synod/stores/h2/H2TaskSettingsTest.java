@@ -58,6 +58,7 @@ class H2TaskSettingsTest implements TaskStoreUnderTest {
         "DATABASE_TO_UPPER=FALSE",
         "TIME ZONE=+13:00;AUTOCOMMIT=OFF"
       })
+  @Large
   void tasksRunInOrderWithOtherSettings(String settings) throws Exception {
     open("mem:task-settings;" + settings + ";DB_CLOSE_DELAY=-1").close();
     try {

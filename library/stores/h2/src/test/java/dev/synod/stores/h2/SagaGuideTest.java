@@ -3,12 +3,14 @@ package dev.synod.stores.h2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The code of the guide to sagas is compiled, run, and prints what it says. */
+@Large
 class SagaGuideTest {
 
   static List<GuideCode> blocks() throws IOException {

@@ -7,6 +7,7 @@ import dev.synod.fixtures.PostgresServer;
 import dev.synod.patterns.saga.StepGuard;
 import dev.synod.patterns.store.Result;
 import dev.synod.testing.GuideCode;
+import dev.synod.testing.Large;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -14,6 +15,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 class ProductionGuideTest {
 
   @Test
+  @Large
   void aUserWithTheRightsOfTheGuideCanUseTheStore() throws IOException {
     try (PostgresServer engine = StoreDatabase.start()) {
       StoreDatabase.execute(engine.dataSource(), StepGuard.DDL);

@@ -224,7 +224,7 @@ final class AbdNode implements Node {
       Map.Entry<Long, PendingOperation> one = all.next();
       if (nowNanos - one.getValue().sinceNanos > patience) {
         all.remove();
-      } else {
+      } else if (one.getValue().tick()) {
         config.deployment().voters().stream()
             .filter(member -> !one.getValue().heard(member))
             .forEach(member -> ask(member, one.getKey(), one.getValue()));

@@ -26,6 +26,9 @@ final class PendingOperation {
   /** How many of the members that answered have the newest version. */
   private int holders;
 
+  /** How often the retry timer has fired in this phase. */
+  private int ticks;
+
   PendingOperation(long sinceNanos, long ticket, Request.Operate request) {
     this.sinceNanos = sinceNanos;
     this.ticket = ticket;
@@ -34,6 +37,14 @@ final class PendingOperation {
 
   boolean heard(NodeId member) {
     return heard.contains(member);
+  }
+
+  /**
+   * Counts a tick, and returns whether to repeat the requests. The intervals double, because
+   * repetitions of requests that are only delayed would flood the network.
+   */
+  boolean tick() {
+    return Integer.bitCount(++ticks) == 1;
   }
 
   int holders() {
@@ -56,6 +67,7 @@ final class PendingOperation {
   void store(Version version) {
     newest = version;
     stores = true;
+    ticks = 0;
     heard.clear();
   }
 

@@ -11,8 +11,12 @@ final class Requests {
 
   private static final int MOST = 10_000;
 
-  /** A request is dropped after this number of ticks, when its client has given up. */
-  private static final int MOST_TICKS = 32;
+  /**
+   * A request is dropped after this number of ticks, when its client has given up. It outlasts the
+   * longest view change timer, because that timer stops when no request waits.
+   */
+  private static final int MOST_TICKS =
+      Statuses.TICKS_A_TIMEOUT * (1 + (1 << ViewChanges.MOST_DOUBLINGS));
 
   private final PbftState replica;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Statuses {
 
-  private static final int TICKS_A_TIMEOUT = 4;
+  static final int TICKS_A_TIMEOUT = 4;
 
   private final PbftState replica;
   private final Requests requests;

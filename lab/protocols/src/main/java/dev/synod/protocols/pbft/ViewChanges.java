@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Replaces a faulty primary (section 4.4). */
 final class ViewChanges {
 
-  private static final int MOST_DOUBLINGS = 4;
+  static final int MOST_DOUBLINGS = 4;
 
   private final PbftState replica;
   private final Requests requests;

@@ -33,8 +33,11 @@ record Lease(long epoch, NodeId holder, long renewal, long last, boolean alone) 
     return new Lease(epoch, holder, renewal + 1, lastIndex, withoutStandbys);
   }
 
+  /**
+   * Keeps {@link #alone}, because members other than the successor may lack acknowledged writes.
+   */
   Lease passedTo(NodeId other) {
-    return new Lease(epoch, other, renewal + 1, last, false);
+    return new Lease(epoch, other, renewal + 1, last, alone);
   }
 
   /** Whether a former holder passed the lease on, and the new holder has not started its epoch. */

@@ -181,9 +181,6 @@ final class ZabFollower {
     for (Transaction transaction : transactions) {
       early.put(transaction.zxid(), transaction);
     }
-    while (early.size() > state.config.outstandingTransactions()) {
-      early.pollLastEntry();
-    }
     List<Transaction> following = new ArrayList<>();
     long last = state.history.last();
     while (!early.isEmpty() && early.firstKey() <= Zxid.next(epoch, last, firstCounter)) {
@@ -194,6 +191,9 @@ final class ZabFollower {
       }
     }
     state.history.append(following);
+    while (early.size() > state.config.outstandingTransactions()) {
+      early.pollLastEntry();
+    }
   }
 
   void commit(NodeId from, ZabMessage.Commit message) {

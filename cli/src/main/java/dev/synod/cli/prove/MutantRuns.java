@@ -58,6 +58,7 @@ record MutantRuns(Terminal terminal, Interrupt interrupt, int workers, boolean j
         MutationScore.of(
             mutants,
             compiler(protocol),
+            protocol,
             scenario,
             workers,
             MutantRuns::cpuNanos,

@@ -68,8 +68,8 @@ public final class StoreEngine {
    */
   public record Put(String who, Optional<Entry> replaced, long revision) {}
 
-  /** The last writer of a key, and when it wrote. */
-  private record Claimed(String who, long atNanos) {}
+  /** The last put of a key. A restart or failover can lose the put, and restore an older entry. */
+  private record Claimed(String who, long atNanos, long revision) {}
 
   /**
    * An empty store.
@@ -163,7 +163,7 @@ public final class StoreEngine {
     write(last, next, forced);
     hint(operation);
     if (operation.mutation() instanceof Mutation.Put) {
-      claims.put(operation.key(), new Claimed(who, scheduler.now()));
+      claims.put(operation.key(), new Claimed(who, scheduler.now(), next.revision()));
       Optional<Entry> replaced = Optional.ofNullable(last).map(old -> old.entry(nowMicros()));
       puts.accept(new Put(who, replaced, next.revision()));
     }
@@ -237,6 +237,7 @@ public final class StoreEngine {
     return stored != null
         && stored.isHeld(nowMicros())
         && claimed != null
+        && claimed.revision() == stored.revision()
         && claimed.who().equals(who)
         && claimed.atNanos() >= sinceNanos;
   }

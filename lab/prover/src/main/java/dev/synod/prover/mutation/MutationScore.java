@@ -4,6 +4,7 @@ import dev.synod.core.protocol.Family;
 import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
+import dev.synod.prover.run.Run;
 import dev.synod.prover.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,8 @@ public record MutationScore(List<Verdict> verdicts) {
    * The result of a mutant.
    *
    * @param seeds the number of runs
-   * @param caught the first seed that failed, and the violated guarantee; null if none did
+   * @param caught the first seed that failed only with the mutant, and the violated guarantee; null
+   *     if none did
    * @param cpuNanos the processor time of all threads
    */
   public record Verdict(Mutant mutant, long seeds, Totals.@Nullable Failed caught, long cpuNanos) {
@@ -60,6 +62,7 @@ public record MutationScore(List<Verdict> verdicts) {
    * Runs every mutant until it is found or its budget ends. Equivalent mutants run too: if one is
    * found, the argument for its equivalence is wrong.
    *
+   * @param original the protocol without a mutant. A seed that it fails too detects nothing.
    * @param scenario the scenario for a family of protocols
    * @param cpuNanos the processor time that this process has used so far
    * @param budgetNanos the maximum processor time for one mutant
@@ -67,12 +70,14 @@ public record MutationScore(List<Verdict> verdicts) {
   public static MutationScore of(
       List<Mutant> mutants,
       MutantCompiler compiler,
+      Family original,
       Function<Family, Scenario> scenario,
       int workers,
       LongSupplier cpuNanos,
       long budgetNanos,
       Observer observer,
       BooleanSupplier stop) {
+    Scenario unchanged = scenario.apply(original);
     List<Verdict> verdicts = new ArrayList<>();
     for (Mutant mutant : mutants) {
       if (stop.getAsBoolean()) {
@@ -80,15 +85,18 @@ public record MutationScore(List<Verdict> verdicts) {
       }
       Scenario mutated = scenario.apply(compiler.load(mutant));
       long start = cpuNanos.getAsLong();
-      Totals totals =
-          Campaign.run(
-              mutated,
-              Totals.none(mutated.description(), 0, Long.MAX_VALUE, Shard.WHOLE),
-              workers,
-              (result, soFar) -> {},
-              () -> stop.getAsBoolean() || cpuNanos.getAsLong() - start > budgetNanos);
-      Verdict verdict =
-          new Verdict(mutant, totals.sum().done(), totals.failure(), cpuNanos.getAsLong() - start);
+      BooleanSupplier isOver =
+          () -> stop.getAsBoolean() || cpuNanos.getAsLong() - start > budgetNanos;
+      long seeds = 0;
+      Totals.Failed failed;
+      do {
+        Totals none =
+            Totals.none(mutated.description(), seeds, Long.MAX_VALUE - seeds, Shard.WHOLE);
+        Totals totals = Campaign.run(mutated, none, workers, (result, soFar) -> {}, isOver);
+        failed = totals.failure();
+        seeds = failed == null ? seeds + totals.sum().done() : failed.seed() + 1;
+      } while (failed != null && Run.of(unchanged.spec(failed.seed())).failure() != null);
+      Verdict verdict = new Verdict(mutant, seeds, failed, cpuNanos.getAsLong() - start);
       verdicts.add(verdict);
       observer.judged(verdict);
     }

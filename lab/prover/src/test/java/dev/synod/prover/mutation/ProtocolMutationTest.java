@@ -8,6 +8,7 @@ import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
 import dev.synod.prover.pattern.Scenarios;
+import dev.synod.prover.run.Run;
 import dev.synod.prover.scenario.Families;
 import dev.synod.prover.scenario.Scenario;
 import dev.synod.testing.Large;
@@ -109,6 +110,9 @@ class ProtocolMutationTest {
 
     assertThat(totals.failure()).as("%s within %d seeds", mutant.id(), SEEDS).isNotNull();
     assertThat(mutant.caughtBy()).as(mutant.id()).contains(totals.failure().guarantee());
+    assertThat(Run.of(FirstSeeds.scenario(family, mutant).spec(totals.failure().seed())).failure())
+        .as("the unchanged protocol")
+        .isNull();
     assertThat(mutant.title()).endsWith(".");
     assertThat(mutant.origin()).isNotBlank();
   }

@@ -11,6 +11,7 @@ import dev.synod.protocols.raft.RaftFamily;
 import dev.synod.prover.campaign.Campaign;
 import dev.synod.prover.campaign.Shard;
 import dev.synod.prover.campaign.Totals;
+import dev.synod.prover.run.Run;
 import dev.synod.prover.scenario.Scenario;
 import dev.synod.simulator.Violation;
 import dev.synod.testing.Essential;
@@ -117,6 +118,10 @@ class RaftMutationTest {
 
     assertThat(totals.failure()).as("%s within %d seeds", id, seeds).isNotNull();
     assertThat(mutant.caughtBy()).contains(totals.failure().guarantee());
+    assertThat(
+            Run.of(FirstSeeds.scenario(new RaftFamily()).spec(totals.failure().seed())).failure())
+        .as("the unchanged protocol")
+        .isNull();
   }
 
   @Tag("soak")

@@ -236,6 +236,10 @@ class PatternMutationTest {
     PatternTotals totals = FirstSeeds.until(guarantee, scenario, pattern + "." + id, seeds);
 
     assertThat(totals.broken()).as("%s within %d seeds", id, seeds).containsKey(guarantee);
+    long seed = totals.broken().get(guarantee).firstSeed();
+    assertThat(new Scenarios().scenario(pattern, store).run(seed, false).broken())
+        .as("the unchanged pattern")
+        .noneMatch(broken -> broken.guarantee().id().equals(guarantee));
     assertThat(mutant.caughtBy()).contains(guarantee);
     assertThat(mutant.store()).isEqualTo(store);
   }

@@ -174,9 +174,9 @@ public final class CallsBuilder {
   /**
    * Runs attempts in separate threads, so that a call returns at its deadline even if an attempt
    * ignores interrupts. Socket and database reads on platform threads typically ignore them. Such
-   * an attempt continues in the background until its client times out. Attempts do not see the
-   * caller's thread-local state, such as its transaction or trace context. Default: attempts run in
-   * the calling thread.
+   * an attempt continues in the background until its client times out, and keeps its permit
+   * meanwhile. Attempts do not see the caller's thread-local state, such as its transaction or
+   * trace context. Default: attempts run in the calling thread.
    */
   public CallsBuilder inOwnThreads() {
     inOwnThreads = true;

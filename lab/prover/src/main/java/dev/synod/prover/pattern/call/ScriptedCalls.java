@@ -57,6 +57,9 @@ final class ScriptedCalls implements Admission {
   private int attempts;
   private long endedNanos;
 
+  /** Whether the call has left an attempt running, which keeps its permit until its thread ends. */
+  private boolean hasAbandoned;
+
   /** The answer or the exception of the last attempt; the class of the exception for a timeout. */
   private Object last = "";
 
@@ -121,6 +124,7 @@ final class ScriptedCalls implements Admission {
       String way = run.oneOf(List.of("idempotent", "keyed", "once", "fallback"));
       int most = way.equals("once") ? 1 : mostAttempts;
       attempts = 0;
+      hasAbandoned = false;
       refusedTicket = run.upTo(4) == 0 ? tickets + 2 : -1;
       Object found =
           outcome(() ->
@@ -139,6 +143,9 @@ final class ScriptedCalls implements Admission {
           "a call gave up after %d of %d attempts".formatted(attempts, most));
       run.expect("the thread's interrupt status", Thread.interrupted(), false);
       run.expect("the deadline after a call", deadlines.remaining(), Optional.empty());
+      if (hasAbandoned) {
+        run.sleep(TIMEOUT_NANOS + ScriptRun.SLACK_NANOS);
+      }
       run.expect("permits in use", permits, List.of());
     }
   }
@@ -166,6 +173,7 @@ final class ScriptedCalls implements Admission {
     endedNanos = run.now();
     if (last.equals(DeadlineExceededException.class)) {
       endedNanos += left - MILLI;
+      hasAbandoned = inOwnThreads;
       if (inOwnThreads && run.coin()) {
         run.compute(2 * TIMEOUT_NANOS);
         throw new IOException("too late");

@@ -33,6 +33,12 @@ public final class Overload {
   private static final long STEP_NANOS = 1_000;
   private static final int MOST_DRIFT = 400;
 
+  /** An adaptive limit promises to adapt within 20 windows of 50 calls, however long they take. */
+  private static final int SETTLING_CALLS = 1_000;
+
+  /** A gate that admits fewer calls in this many settling times is measured anyway. */
+  private static final int MOST_SETTLING_TIMES = 4;
+
   private final Course course;
   private final Scheduler scheduler;
   private final SimulatedProcess process;
@@ -42,6 +48,7 @@ public final class Overload {
   private final List<Score> scores = new ArrayList<>();
   private final Trace trace;
   private Score score;
+  private long endedCalls;
 
   /** Admits all calls. */
   public static final Admission OPEN =
@@ -84,7 +91,7 @@ public final class Overload {
    * @param title for reports
    * @param workers the number of parallel calls
    * @param speed of each worker; 1 at the start
-   * @param settlingNanos the time before the measurement
+   * @param settlingNanos the least time before the measurement
    * @param measuredNanos the duration of the measurement
    */
   public record Phase(
@@ -181,13 +188,22 @@ public final class Overload {
     for (Phase phase : course.phases()) {
       station.change(phase.workers(), phase.speed());
       trace.note("service", () -> phase.title() + ": " + phase.workers() + " workers");
-      sleep(phase.settlingNanos());
+      settle(phase.settlingNanos());
       score = new Score(phase);
       scores.add(score);
       sleep(phase.measuredNanos());
       Score measured = score;
       trace.note("service", measured::toString);
       score = new Score(phase);
+    }
+  }
+
+  private void settle(long leastNanos) {
+    long enough = endedCalls + SETTLING_CALLS;
+    long last = process.reading() + MOST_SETTLING_TIMES * leastNanos;
+    sleep(leastNanos);
+    while (endedCalls < enough && process.reading() - last < 0) {
+      sleep(course.callNanos());
     }
   }
 
@@ -232,6 +248,7 @@ public final class Overload {
       done.awaitUninterruptiblyUntil(process.reading() + 600 * SECOND);
       boolean isUseful = process.reading() - deadline < 0;
       gate.leave(ticket, isUseful ? Ending.ANSWERED : Ending.OVERLOADED);
+      endedCalls++;
       if (isUseful) {
         score.usefulNanos += work;
         begun.useful.merge(criticality, 1L, Long::sum);

@@ -30,3 +30,16 @@ jobs:
         with:
           name: reports-${{ matrix.tier }}
           path: '**/target/**/*-reports/'
+
+  new-seeds:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+      - run: ./synod prove all --new-seeds --time-limit 5m
+      - uses: actions/upload-artifact@v6
+        if: ${{ failure() }}
+        with:
+          name: reports-new-seeds
+          path: out/prove

@@ -25,7 +25,7 @@ record Baseline(
       return evidence -> evidence;
     }
     Baseline baseline = read(file);
-    long first = options.firstSeedOrZero();
+    long first = options.firstSeedOfCampaign();
     baseline.requireSame(subject, withoutCode(description), first, options.length().seeds());
     return evidence -> baseline.waste.judged(evidence, baseline.seeds);
   }

@@ -45,7 +45,7 @@ record PatternRuns(
     return ALL.stores();
   }
 
-  int prove(String pattern, ProveOptions options) {
+  TargetResult prove(String pattern, ProveOptions options) {
     PatternScenario scenario = scenario(pattern, options);
     Long single = options.seed;
     UnaryOperator<Evidence> compared =
@@ -54,7 +54,7 @@ record PatternRuns(
     if (single != null) {
       return replay(scenario, single);
     }
-    long first = options.firstSeedOrZero();
+    long first = options.firstSeedOfCampaign();
     RunLength length = options.length();
     Progress progress = new Progress(terminal, System::nanoTime);
     PatternTotals totals =
@@ -107,7 +107,7 @@ record PatternRuns(
   }
 
   /** Runs one seed and prints its trace. */
-  private int replay(PatternScenario scenario, long seed) {
+  private TargetResult replay(PatternScenario scenario, long seed) {
     PatternRun run = scenario.run(seed, true);
     if (!json) {
       for (PatternRun.Line line : run.trace()) {
@@ -124,7 +124,7 @@ record PatternRuns(
         run.trace());
   }
 
-  private int finish(
+  private TargetResult finish(
       Evidence evidence,
       List<Finding> unpromised,
       Thoroughness thoroughness,
@@ -141,7 +141,7 @@ record PatternRuns(
     }
     page.write(Report.html(evidence), terminal);
     terminal.finish(json, () -> thoroughness.addedTo(json(evidence, unpromised, trace)));
-    return status(evidence);
+    return new TargetResult(evidence, status(evidence));
   }
 
   private ObjectNode json(

@@ -62,6 +62,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  ./synod prove raft --guarantee linearizable --time-limit 90s",
       "  ./synod prove out/design.yaml",
+      "  ./synod prove all --new-seeds --time-limit 5m",
     })
 public final class ProveCommand implements Callable<Integer>, Completable {
 
@@ -73,8 +74,8 @@ public final class ProveCommand implements Callable<Integer>, Completable {
   @Parameters(
       paramLabel = "TARGET",
       description =
-          "A protocol (such as raft), a pattern (such as lock) or a design.yaml file."
-              + " Pass an unknown name to list all protocols and patterns.")
+          "A protocol (such as raft), a pattern (such as lock), all of these (all), or a"
+              + " design.yaml file. Pass an unknown name to list all protocols and patterns.")
   private String target = "";
 
   @Mixin private ProveOptions options = new ProveOptions();
@@ -117,17 +118,18 @@ public final class ProveCommand implements Callable<Integer>, Completable {
     List<Path> jars = options.jars;
     if (jars != null) {
       try (OwnProtocols own = new OwnProtocols(jars)) {
-        return own.run(() -> proveProtocol(own.named(target), own::described));
+        return own.run(() -> proveProtocol(own.named(target), own::described, page(null)).status());
       }
     }
-    Family protocol = Families.named(target).orElse(null);
-    if (protocol != null) {
-      return proveProtocol(protocol, scenario -> scenario);
+    if (target.equals(AllTargets.NAME)) {
+      return proveAll();
     }
-    if (PatternRuns.patterns().contains(target)) {
-      options.requireForPattern(target);
-      return new PatternRuns(terminal, interrupt, workers, page(null), format.isJson())
-          .prove(target, options);
+    Family protocol = Families.named(target).orElse(null);
+    if (protocol != null && options.mutations) {
+      return scoreMutants(protocol);
+    }
+    if (targets().contains(target)) {
+      return proveBuiltIn(target, page(null)).status();
     }
     if (!target.endsWith(".yaml") && !target.endsWith(".yml")) {
       List<String> targets = targets();
@@ -150,16 +152,38 @@ public final class ProveCommand implements Callable<Integer>, Completable {
     return folder == null ? ProofPage.usual(Path.of("out"), wholeDesign) : ProofPage.in(folder);
   }
 
+  private int proveAll() {
+    options.requireForAll();
+    if (format.isJson() || terminal.hasListener()) {
+      throw new BadInputException("prove all has no JSON output; name one protocol or pattern");
+    }
+    Path parent = folder == null ? Path.of("out", "prove") : folder;
+    return new AllTargets(terminal, interrupt)
+        .prove(targets(), name -> proveBuiltIn(name, ProofPage.in(parent.resolve(name))));
+  }
+
+  private TargetResult proveBuiltIn(String name, ProofPage page) {
+    Family protocol = Families.named(name).orElse(null);
+    if (protocol != null) {
+      return proveProtocol(protocol, scenario -> scenario, page);
+    }
+    options.requireForPattern(name);
+    return new PatternRuns(terminal, interrupt, workers, page, format.isJson())
+        .prove(name, options);
+  }
+
   // ---- protocols
 
-  private int proveProtocol(Family protocol, UnaryOperator<Scenario> described) {
+  private int scoreMutants(Family protocol) {
     options.requireForProtocol(protocol);
-    if (options.mutations) {
-      long budget =
-          options.mutantTimeout == null ? BUDGET_SECONDS : options.mutantTimeout.seconds();
-      return new MutantRuns(terminal, interrupt, workers, format.isJson())
-          .score(protocol, options::scenario, budget, options.mutant);
-    }
+    long budget = options.mutantTimeout == null ? BUDGET_SECONDS : options.mutantTimeout.seconds();
+    return new MutantRuns(terminal, interrupt, workers, format.isJson())
+        .score(protocol, options::scenario, budget, options.mutant);
+  }
+
+  private TargetResult proveProtocol(
+      Family protocol, UnaryOperator<Scenario> described, ProofPage page) {
+    options.requireForProtocol(protocol);
     String bug = options.mutant;
     Scenario scenario =
         described.apply(
@@ -169,7 +193,6 @@ public final class ProveCommand implements Callable<Integer>, Completable {
     Shard shard = options.shardOrWhole();
     UnaryOperator<Evidence> compared =
         Baseline.judge(options, scenario.subject(), scenario.description());
-    ProofPage page = page(null);
     page.prepare();
     Watchdog watchdog = new Watchdog(interrupt, Watchdog.PATIENCE);
     ProtocolRuns runs = new ProtocolRuns(terminal, watchdog, workers);
@@ -182,7 +205,7 @@ public final class ProveCommand implements Callable<Integer>, Completable {
       }
       ProtocolRuns.Proof proof = campaign(runs, watchdog, watched, shard);
       Reach reach = Reach.of(proof.activity(), protocol.milestones());
-      String known = options.jars == null ? target : "";
+      String known = options.jars == null ? protocol.name() : "";
       Evidence evidence = compared.apply(proof.evidence());
       return finish(evidence, Thoroughness.of(evidence, known, reach), page);
     } catch (Watchdog.HangException hang) {
@@ -196,7 +219,7 @@ public final class ProveCommand implements Callable<Integer>, Completable {
     if (shards != null) {
       return watchdog.await(() -> runs.proof(scenario, runs.merged(scenario, shards), () -> false));
     }
-    long first = options.firstSeedOrZero();
+    long first = options.firstSeedOfCampaign();
     RunLength length = options.length();
     Overtime overtime = options.jars == null ? null : new Overtime(length, System::nanoTime);
     BooleanSupplier late = () -> overtime != null && overtime.isUsedUp();
@@ -225,13 +248,10 @@ public final class ProveCommand implements Callable<Integer>, Completable {
     }
   }
 
-  private int finish(Evidence evidence, Thoroughness thoroughness, ProofPage page) {
-    return finish(
-        EvidenceSet.of(List.of(evidence)),
-        OverloadResult.NONE,
-        Report.html(evidence),
-        thoroughness,
-        page);
+  private TargetResult finish(Evidence evidence, Thoroughness thoroughness, ProofPage page) {
+    EvidenceSet only = EvidenceSet.of(List.of(evidence));
+    return new TargetResult(
+        evidence, finish(only, OverloadResult.NONE, Report.html(evidence), thoroughness, page));
   }
 
   private int finish(
@@ -281,10 +301,11 @@ public final class ProveCommand implements Callable<Integer>, Completable {
     page.prepare();
     if (single != null && !cache) {
       return finish(
-          new ProtocolRuns(terminal, interrupt, workers)
-              .replayed(scenario(proof), single, options.variation()),
-          Thoroughness.NONE,
-          page);
+              new ProtocolRuns(terminal, interrupt, workers)
+                  .replayed(scenario(proof), single, options.variation()),
+              Thoroughness.NONE,
+              page)
+          .status();
     }
     runs.printUnsimulated();
     return simulate(design, runs, hasServices ? overload(proof) : OverloadResult.NONE, page);

@@ -16,6 +16,7 @@ import dev.synod.simulator.fault.FaultMix;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +33,11 @@ public final class ProveOptions {
 
   /** Shards and continued campaigns need a number of seeds that is the same in each call. */
   private static final long SHARED_SEEDS = 1_000;
+
+  /** No campaign runs this many seeds in a millisecond, so a later one repeats none of them. */
+  private static final long SEEDS_PER_MILLISECOND = 1_000;
+
+  private final long seedOfCurrentTime = System.currentTimeMillis() * SEEDS_PER_MILLISECOND;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -87,6 +93,12 @@ public final class ProveOptions {
       paramLabel = "SEED",
       description = "First seed (default: 0, or the seed recorded in the design).")
   @Nullable Long firstSeed;
+
+  @Option(
+      names = "--new-seeds",
+      description =
+          "Derive the first seed from the current time, so that no earlier seed is repeated.")
+  boolean newSeeds;
 
   @Option(
       names = "--seed",
@@ -189,7 +201,7 @@ public final class ProveOptions {
     }
     refuse(
         "--store --time-limit --mutations --mutant --mutant-timeout --shard --results"
-            + " --merge --nodes --set --guarantee --baseline",
+            + " --merge --nodes --set --guarantee --baseline --new-seeds",
         "a design");
     if (faults != null && !(seed != null && faults.equals("none"))) {
       throw new BadInputException(
@@ -197,6 +209,15 @@ public final class ProveOptions {
               + faults
               + ", but a design accepts only --faults none, together with --seed");
     }
+    requireForRuns();
+  }
+
+  /** Checks the options for all built-in protocols and patterns together. */
+  void requireForAll() {
+    refuse(
+        "--class --services-only --nodes --set --guarantee --faults --seed --keep --random-stream"
+            + " --store --shard --results --merge --baseline --mutations --mutant --mutant-timeout",
+        AllTargets.NAME);
     requireForRuns();
   }
 
@@ -259,11 +280,14 @@ public final class ProveOptions {
   private void refuseRuns(String with) {
     refuse(
         "--seed --seeds --time-limit --first-seed --keep --random-stream --shard"
-            + " --results --baseline",
+            + " --results --baseline --new-seeds",
         with);
   }
 
   private void requireForRuns() {
+    if (newSeeds) {
+      refuse("--seed --first-seed --shard --results --baseline", "--new-seeds");
+    }
     if (seed != null) {
       refuse("--seeds --time-limit --first-seed --shard --results", "--seed");
     } else if (keep != null) {
@@ -350,8 +374,8 @@ public final class ProveOptions {
         : new SwarmScenario(family, nodesOrUsual(), mix(), settings(), level());
   }
 
-  long firstSeedOrZero() {
-    return firstSeed == null ? 0 : firstSeed;
+  long firstSeedOfCampaign() {
+    return Objects.requireNonNullElse(firstSeed, newSeeds ? seedOfCurrentTime : 0);
   }
 
   int nodesOrUsual() {

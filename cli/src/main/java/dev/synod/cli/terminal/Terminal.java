@@ -121,6 +121,11 @@ public final class Terminal {
     return listener;
   }
 
+  /** Returns whether a program, such as an MCP client, expects the result as data. */
+  public boolean hasListener() {
+    return listener != null;
+  }
+
   /** Passes a result to the listener, if there is one. */
   public void found(Supplier<ObjectNode> result) {
     if (listener != null) {

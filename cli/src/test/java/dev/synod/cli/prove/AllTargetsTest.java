@@ -1,0 +1,106 @@
+package dev.synod.cli.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.cli.Synod;
+import dev.synod.cli.Synod.Outcome;
+import dev.synod.cli.terminal.ExitStatus;
+import dev.synod.cli.terminal.Interrupt;
+import dev.synod.cli.terminal.Terminal;
+import dev.synod.core.evidence.Evidence;
+import dev.synod.prover.campaign.PatternCampaign;
+import dev.synod.prover.campaign.PatternFindings;
+import dev.synod.prover.campaign.PatternScenario;
+import dev.synod.prover.campaign.PatternTotals;
+import dev.synod.prover.pattern.Scenarios;
+import dev.synod.testing.Large;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+class AllTargetsTest {
+
+  @TempDir private Path folder;
+
+  private Outcome prove(String arguments) {
+    List<String> all = new ArrayList<>(List.of(("prove " + arguments).split(" ", -1)));
+    all.addAll(List.of("-o", folder.toString()));
+    return Synod.run(all.toArray(String[]::new));
+  }
+
+  private long firstSeedOf(String arguments) {
+    return JsonMapper.shared()
+        .readTree(prove(arguments + " --format json").out())
+        .findValue("firstSeed")
+        .asLong();
+  }
+
+  @Large
+  @Test
+  void eachTargetGetsARowAndAReport() {
+    Outcome outcome = prove("all --seeds 2");
+
+    assertThat(outcome.out().lines().filter(line -> line.matches("\\S+ +2 +(holds|unknown)")))
+        .hasSize(18);
+    assertThat(folder.resolve("raft/report.html")).exists();
+    assertThat(folder.resolve("outbox/report.html")).exists();
+  }
+
+  @Large
+  @Test
+  void newSeedsComeAfterThoseOfEarlierCampaigns() {
+    long earlier = firstSeedOf("abd --new-seeds --seeds 2");
+
+    assertThat(earlier).isPositive();
+    assertThat(firstSeedOf("abd --new-seeds --seeds 2")).isGreaterThan(earlier + 2);
+  }
+
+  @Large
+  @Test
+  void aViolationEndsTheOutputWithItsReplayAndStopsNoOtherTarget() {
+    PatternScenario lossy = new Scenarios().scenario("lock", "async");
+    PatternTotals totals = PatternCampaign.run(lossy, 0, 200, 1, soFar -> true, () -> false);
+    Evidence violated = PatternFindings.evidence(lossy, 0, totals);
+    Evidence none = PatternFindings.evidence(lossy, 0, PatternTotals.NONE);
+    var out = new ByteArrayOutputStream();
+    var terminal = new Terminal(new PrintStream(out), new PrintStream(out), Map.of(), false);
+
+    int status =
+        new AllTargets(terminal, Interrupt.none())
+            .prove(
+                List.of("lock", "saga"),
+                name ->
+                    name.equals("lock")
+                        ? new TargetResult(violated, ExitStatus.VIOLATED)
+                        : new TargetResult(none, ExitStatus.UNKNOWN));
+    terminal.flush();
+
+    assertThat(status).isEqualTo(ExitStatus.VIOLATED);
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .containsPattern("lock +200 +VIOLATED\nsaga +0 +unknown")
+        .containsPattern("replay: .*prove lock --store async --seed \\d+\n$");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "all --nodes 3, --nodes cannot be used with all",
+    "all --format json, prove all has no JSON output",
+    "all --new-seeds --first-seed 7, --first-seed cannot be used with --new-seeds",
+    "raft --new-seeds --shard 1/2, --shard cannot be used with --new-seeds"
+  })
+  void conflictingOptionsAreRefused(String arguments, String message) {
+    Outcome outcome = prove(arguments);
+
+    assertThat(outcome.status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(outcome.err()).contains(message);
+  }
+}

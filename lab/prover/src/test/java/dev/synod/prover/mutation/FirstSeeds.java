@@ -39,9 +39,9 @@ public final class FirstSeeds {
     return new SwarmScenario(family, SwarmScenario.fewestNodes(family), FaultMix.all());
   }
 
-  /** The runs of a bug's tests: five members where three are too few for observers or a flood. */
+  /** The runs of a bug's tests: five members where three are too few for observers. */
   static Scenario scenario(Family family, Mutant bug) {
-    return bug.id().startsWith("observers-") || bug.id().equals("retries-without-backoff")
+    return bug.id().startsWith("observers-")
         ? new SwarmScenario(family, 5, FaultMix.all())
         : scenario(family);
   }

@@ -76,6 +76,9 @@ final class KeyedCall {
     /** Whether the latest response shows that its request has had no effect. */
     boolean isRejected;
 
+    /** Whether the latest response is not the result of the request. */
+    boolean lacksResult;
+
     /** The delay that the latest response asks for. */
     Duration retryAfter = Duration.ZERO;
 
@@ -84,11 +87,12 @@ final class KeyedCall {
 
     void requireResult(int latest, Function<String, Optional<String>> header)
         throws UnavailableException {
-      hasSentAgain |= status >= SERVER_ERROR && latest != status;
+      hasSentAgain |= mayHaveArrived() && latest != status;
       followsArrival |= hasSentAgain;
       status = latest;
       retryAfter = status >= 400 ? HttpCalls.retryAfter(header) : Duration.ZERO;
       isExplained = true;
+      lacksResult = true;
       isRejected = status == TOO_MANY_REQUESTS;
       // Clients throw for no redirect, although only these two say that the request was processed.
       if (status / 100 == 3 && status != 303 && status != 304 && StrictMode.isEnabled()) {
@@ -96,6 +100,7 @@ final class KeyedCall {
             "status " + status + " is a redirect, and not the request's result. Correct the URL");
       }
       if (status / 100 != 4) {
+        lacksResult = status >= SERVER_ERROR;
         return;
       }
       if (header.apply(HttpCalls.RESULT_NOT_KEPT_HEADER).isPresent()) {
@@ -111,6 +116,7 @@ final class KeyedCall {
         throw new UnavailableException(unknownOutcome(status), retryAfter);
       }
       isRejected = true;
+      lacksResult = status == TOO_MANY_REQUESTS;
     }
 
     /** Checks what the attempt has returned. Programs outside strict mode get server errors. */
@@ -120,7 +126,7 @@ final class KeyedCall {
       } else if (result != null) {
         keys.checkResponseIn(result);
       }
-      if (isUnavailable() && StrictMode.isEnabled()) {
+      if (lacksResult && StrictMode.isEnabled()) {
         throw new UncheckedIOException(new UnavailableException("status " + status, retryAfter));
       }
       answered = true;
@@ -129,20 +135,23 @@ final class KeyedCall {
     /** Checks a failure. Programs outside strict mode keep getting their clients' exceptions. */
     void failed(Exception failure) {
       if (provesNotSent(failure)) {
-        isRejected = status < SERVER_ERROR;
+        // An earlier request of this attempt may have succeeded.
+        isRejected |= !isExplained;
         status = 0;
       } else if (causesOf(failure).anyMatch(KeyedCall::isLostResponse)) {
         isRejected = false;
       }
-      // A client can resend after such a response, so its exception may be about a later one.
-      if (isUnavailable()) {
+      boolean mayHaveArrived = mayHaveArrived();
+      // A client can resend when it lacks a result, so its exception may be about a later response.
+      if (lacksResult && mayPassForRefusal(failure)) {
         isExplained = false;
+        isRejected = false;
       }
       keys.checkResponseIn(failure);
       if (!isExplained
           && StrictMode.isEnabled()
           && mayPassForRefusal(failure)
-          && isInDoubt(followsArrival || status >= SERVER_ERROR, 0)) {
+          && isInDoubt(followsArrival || mayHaveArrived, 0)) {
         throw unknown(
             ("%s does not show whether an earlier request with the key %s has taken effect."
                     + " Pass the response's status to HttpCalls.requireAvailable in the attempt's"
@@ -152,8 +161,9 @@ final class KeyedCall {
       }
     }
 
-    boolean isUnavailable() {
-      return status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;
+    /** Returns whether the latest response leaves open whether its request has taken effect. */
+    boolean mayHaveArrived() {
+      return lacksResult && !isRejected;
     }
 
     void end() {
@@ -346,9 +356,11 @@ final class KeyedCall {
     }
   }
 
+  /** A database that refuses a connection says nothing about the request. */
   private static boolean provesNotSent(Throwable failure) {
-    return causesOf(failure)
-        .anyMatch(
-            cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
+    return causesOf(failure).noneMatch(SQLException.class::isInstance)
+        && causesOf(failure)
+            .anyMatch(cause ->
+                cause instanceof ConnectException || cause instanceof UnknownHostException);
   }
 }

@@ -42,7 +42,9 @@ import dev.synod.patterns.work.StrictMode;
 import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.testing.Large;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.SocketException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -384,6 +386,13 @@ class StrictKeysTest {
     "500 sdk; 409; 409, does not show whether",
     "lost; 429 sdk; 504 sdk, does not show whether",
     "429 !, declined",
+    "200 refused; 401 !; 401 !, does not show whether",
+    "database; 409 !; 409 !, does not show whether",
+    "429 sdk; 409 !; 409 !, does not show whether",
+    "lost; 409 !; 409 !, does not show whether",
+    "lost; 409 paid; 409 paid, status 409",
+    "refused; 404 !, declined",
+    "401 refused; 404 !, declined",
     "503; 200 !, declined",
     "401 404 !, declined"
   })
@@ -400,6 +409,10 @@ class StrictKeysTest {
                   while (events.hasNext()) {
                     switch (events.next()) {
                       case "lost" -> throw new SocketException("reset");
+                      case "refused" -> throw new ConnectException();
+                      case "database" ->
+                          throw new SQLException("down", "08001", new ConnectException());
+                      case "paid" -> {}
                       case "sdk" -> throw new StatusException();
                       case "!" -> throw new IllegalStateException("declined");
                       case String status -> pass(Integer.parseInt(status), events.hasNext());

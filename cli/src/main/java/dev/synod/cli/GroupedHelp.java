@@ -33,7 +33,7 @@ final class GroupedHelp {
           new Group("Replaying one run", "--seed --keep --random-stream"),
           new Group("Designs", "--class --services-only"),
           new Group("Patterns", "--store"),
-          new Group("Patterns and protocols", "--time-limit --mutant"),
+          new Group("Patterns and protocols", "--time-limit --new-seeds --mutant"),
           new Group(
               "Protocols",
               "--nodes --guarantee --set --jar --mutations --mutant-timeout"

@@ -36,7 +36,7 @@ final class Requests {
   static final class Waiting {
     private final ClientRequest request;
 
-    /** The tick at which it last arrived. */
+    /** The tick at which it last arrived, or its view began. */
     private long since;
 
     private boolean over;
@@ -113,7 +113,10 @@ final class Requests {
 
   /** A view starts: requests that were ordered in an earlier one may have to be ordered again. */
   void viewBegins() {
-    waiting.values().forEach(each -> each.ordered = false);
+    for (Waiting each : waiting.values()) {
+      each.ordered = false;
+      each.since = ticks; // The view change timer starts only now.
+    }
     allOrdered = false;
   }
 

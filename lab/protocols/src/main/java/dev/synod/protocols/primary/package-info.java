@@ -98,7 +98,10 @@
  *       again.
  *   <li>A primary that restarts begins an epoch; PostgreSQL goes on in its timeline.
  *   <li>Patroni keeps the list of synchronous standbys in its consensus store, and removes those
- *       that are down, so that a promotion needs fewer members. Here the list never changes.
+ *       that are down, so that a promotion needs fewer members. Here the list never changes; with
+ *       {@code when-alone=agree}, the lease names one member instead. Both survive a switchover, so
+ *       that no standby without the acknowledged writes is promoted (Patroni 4.1.4, {@code
+ *       is_healthiest_node}).
  *   <li>Patroni asks for the positions of others before it takes the lease, and relies on the
  *       lease, or a watchdog, for the old primary to be gone; here members are asked after that,
  *       and their answers bind them.

@@ -39,8 +39,7 @@ class CorrectedFaultsTest {
           | coordinators=3 shown=committed synchronous-standbys=2 when-alone=agree
           primary-standby | switchover-lets-any-standby-take-over | 3 | 73109631 | 0 \
           | 5,26,38,52 | coordinators=3 synchronous-standbys=2 when-alone=agree
-          pbft | request-dropped-before-timeout | 5 | 100172 | 250 | 0,8,34,36,37,38,47,48,49,50 |
-          pbft | request-dropped-before-timeout | 4 | 73106485 | 71 | 21,70,71 |
+          pbft | request-dropped-before-timeout | 4 | 285 | 0 | |
           abd | retries-without-backoff | 5 | 73103680 | 0 | 1 |
           zab | catch-up-is-discarded | 3 | 73105145 | 2 | 3 | syncs=unconfirmed
           """)
@@ -50,7 +49,7 @@ class CorrectedFaultsTest {
       int nodes,
       long seed,
       long stream,
-      String kept,
+      @Nullable String kept,
       @Nullable String options) {
     Function<Family, Result.@Nullable Failure> replay =
         family -> {
@@ -68,6 +67,18 @@ class CorrectedFaultsTest {
     assertThat(replay.apply(MutantLibrary.compiler(corrected, CLASS_PATH).load(mutant)))
         .extracting(failure -> failure.witness().guarantee().id())
         .isIn(mutant.caughtBy());
+  }
+
+  @Large
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"5 | 100172 | 250 | 0,8,34,36,37,38,47,48,49,50", "4 | 73106485 | 71 | 21,70,71"})
+  void pbftRecoversWhileOneMemberIsDownAndOneWaitsInTheNextView(
+      int nodes, long seed, long stream, String kept) {
+    var scenario = new SwarmScenario(Families.named("pbft").orElseThrow(), nodes, FaultMix.all());
+
+    assertThat(Run.of(new ReplayOptions(kept, stream).of(scenario.spec(seed))).failure()).isNull();
   }
 
   @Large

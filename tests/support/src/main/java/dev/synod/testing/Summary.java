@@ -58,15 +58,18 @@ final class Summary {
     /** Returns the command that repeats the test, or all tests of its class or its module. */
     String command() {
       String tier = System.getProperty("synod.tier", "");
+      boolean isBenchmark = module.startsWith("benchmarks/");
       if (name.isEmpty() && type.endsWith(".xml")) {
-        return "./synod test %s --module %s".formatted(tier.isEmpty() ? "--all" : tier, module);
+        String selection = isBenchmark ? " -Pbench -pl " + module + " -am" : " --module " + module;
+        return "./synod test "
+            + (tier.isEmpty() ? "--all" : tier)
+            + (tier.equals("--rehearse") ? "" : selection);
       }
       String method = name.replaceFirst("[^\\w].*", "");
       // A failure in the setup of a class has a name that no method has.
       String selector =
           method.isEmpty() || method.matches("(initialization|execution)Error") ? "" : "#" + method;
-      String profile =
-          (tier.isEmpty() ? "" : tier + " ") + (module.startsWith("benchmarks/") ? "-Pbench " : "");
+      String profile = (tier.isEmpty() ? "" : tier + " ") + (isBenchmark ? "-Pbench " : "");
       return "./synod test %s-pl %s -am '-Dtest=%s%s'"
           .formatted(profile, module, type.replaceFirst("[^\\w$].*", ""), selector);
     }

@@ -175,6 +175,16 @@ class SummaryTest {
   }
 
   @Test
+  void aCrashOfABenchmarkIsRepeatedWithItsProfile() throws IOException {
+    write(
+        "benchmarks/runner/target/failsafe-reports/failsafe-summary.xml",
+        "<failsafe-summary><failureMessage>VM crash</failureMessage></failsafe-summary>");
+
+    assertThat(summarize().text())
+        .contains("Repeat: ./synod test --all -Pbench -pl benchmarks/runner -am\n");
+  }
+
+  @Test
   void aJvmThatTimedOutFailsTheRunAlthoughItLeftNoReport() throws IOException {
     report("core/target/surefire-reports/TEST-a.xml", "<testcase classname='A' name='passes'/>");
     write(

@@ -7,6 +7,7 @@ import dev.synod.testing.RequiresTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -206,6 +207,44 @@ class TiersTest {
         .contains("1 JVMs  first.GreedyTest#forks")
         .doesNotContainPattern("30\\d MB");
     assertThat(project.run("test").status()).isZero();
+  }
+
+  @Test
+  void aSecondBuildLeavesTheAgentsJarUnchangedSoThatNoDependentIsCompiled() throws IOException {
+    for (String path :
+        List.of("tests/support/pom.xml", "lab/agent/pom.xml", "lab/agent/src/main")) {
+      project.copy(path);
+    }
+    modules("tests/support", "lab/agent");
+
+    FileTime first = buildAgent();
+    assertThat(buildAgent()).isEqualTo(first);
+    project.write("lab/agent/src/main/resources/added.txt", "changed");
+    assertThat(buildAgent()).isGreaterThan(first);
+  }
+
+  /** Returns the modification time of the agent's jar. */
+  private FileTime buildAgent() throws IOException {
+    Run run =
+        project.run(project.root(), project.root().resolve("mvnw"), "-q", "-DskipTests", "package");
+    assertThat(run.status()).as(run.output()).isZero();
+    try (var jars =
+        Files.newDirectoryStream(project.root().resolve("lab/agent/target"), "synod-*.jar")) {
+      return Files.getLastModifiedTime(jars.iterator().next());
+    }
+  }
+
+  @Test
+  void aFailedSoakTestIsRepeatedByThePrintedCommand() throws IOException {
+    module("first", "", PASSES + "@Tag(\"soak\")" + FAILS);
+    modules("lab/first");
+
+    String repeat =
+        project.run("test", "--soak").output().replaceFirst("(?s).*Repeat: ([^\n]*).*", "$1");
+
+    assertThat(repeat).startsWith("./synod test --soak ");
+    assertThat(project.run(project.root(), Path.of("/bin/sh"), "-c", repeat).output())
+        .endsWith("0 passed, 1 failed, 0 skipped\n");
   }
 
   /** Creates the module "first", which depends on the real filter, listener and annotations. */

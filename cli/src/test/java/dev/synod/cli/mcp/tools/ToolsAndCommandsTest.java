@@ -47,6 +47,7 @@ class ToolsAndCommandsTest {
       prove --workers: does not change the result
       prove --jar: would load code into the server
       prove --baseline --shard --results --merge --mutations --mutant-timeout: for campaigns in CI
+      prove --new-seeds: an assistant passes firstSeed instead
       request --store: tools take the name of a connection
       saga --store: tools take the name of a connection
       saga --by --dry-run --field --yes: belong to actions that change sagas

@@ -10,6 +10,7 @@ import dev.synod.design.architecture.DesignDocument;
 import dev.synod.testing.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,5 +97,32 @@ class ClassicDesignsTest {
     assertThat(DesignDocument.read(directory.resolve("out/design.yaml")).undecided())
         .extracting(Design.Undecided::id)
         .containsExactly("items-search.ops.find.p99Ms");
+  }
+
+  @Test
+  void anAggregateWithASummaryTableDecidesNeitherTheShardKeyNorAnIndex() throws Exception {
+    String likes =
+        """
+        system: photos
+        regions: [us-east-1]
+        engines: {have: [PostgreSQL]}
+        dataClasses:
+          - id: likes
+            storageGb: 100TB
+            ops:
+              - {id: add, kind: insert, rate: 100}
+              - {id: get, kind: read, rate: 100}
+              - {id: count, kind: aggregate, key: photo, rate: 5k, staleness: 5s}
+        """;
+
+    Outcome outcome = design(Files.writeString(directory.resolve("system.yaml"), likes));
+
+    assertThat(outcome.out().replaceAll("\\s+", " "))
+        .contains("shards by `id`", "Write the query against likes-totals-by-photo");
+    try (Stream<Path> files = Files.walk(directory.resolve("out/build"))) {
+      assertThat(files.filter(file -> file.endsWith("schema.sql")))
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(file).content().contains("photo").doesNotContain("INDEX"));
+    }
   }
 }

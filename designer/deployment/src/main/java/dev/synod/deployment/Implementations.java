@@ -14,6 +14,7 @@ import dev.synod.deployment.topology.Cluster;
 import dev.synod.deployment.trace.Citations;
 import dev.synod.deployment.trace.DataRules;
 import dev.synod.deployment.trace.ServiceLevels;
+import dev.synod.design.architecture.Component;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Subject;
 import dev.synod.design.architecture.Implementation;
@@ -65,7 +66,8 @@ public final class Implementations {
       for (StoredClass stored : cluster.classes()) {
         Citations cite = new Citations(files, Subject.DATA_CLASS, stored.data().id());
         WriteLoss loss = WriteLoss.of(design, stored.design()).orElse(null);
-        all.addAll(new DataRules(cluster, engine, settings, stored, cite, loss).all());
+        List<Component> parts = design.componentsOf(stored.data().id());
+        all.addAll(new DataRules(cluster, engine, settings, stored, cite, parts, loss).all());
         all.addAll(new ServiceLevels(cluster, settings, stored, cite).all());
       }
     }

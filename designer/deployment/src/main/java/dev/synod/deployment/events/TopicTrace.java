@@ -6,6 +6,7 @@ import dev.synod.deployment.sql.Outbox;
 import dev.synod.deployment.template.BuildFile;
 import dev.synod.deployment.topology.Cluster;
 import dev.synod.deployment.trace.Citations;
+import dev.synod.design.architecture.Component;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Design.Subject;
 import dev.synod.design.architecture.Implementation;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
 
 /** Finds the lines of the generated files that implement the requirements that a topic meets. */
 public final class TopicTrace {
-
-  private static final String SKIP_DUPLICATES =
-      "Make each consumer skip the events that it has already processed; see kafka/README.md.";
 
   private final Design design;
   private final Topic topic;
@@ -59,7 +57,7 @@ public final class TopicTrace {
         all.add(of(key));
       }
     }
-    all.add(cite.application("events.consumers", SKIP_DUPLICATES));
+    all.add(cite.application("events.consumers", skipDuplicates()));
     if (relays.stream()
         .anyMatch(each -> each.needsAddress() && each.outbox().topics().contains(topic))) {
       all.add(
@@ -104,7 +102,7 @@ public final class TopicTrace {
   /** Keys that name an operation or an invariant, and the bounds on latency. */
   private Implementation ofClients(String key) {
     if (key.startsWith("invariants.")) {
-      return cite.application(key, SKIP_DUPLICATES);
+      return cite.application(key, skipDuplicates());
     }
     return key.endsWith("consistency") || key.endsWith("session")
         ? cite.files(
@@ -183,5 +181,14 @@ public final class TopicTrace {
 
   private Line line(String file, String text) {
     return new Line(KafkaFiles.path(topic, file), text, "");
+  }
+
+  /** The consumer of a feed restores lost entries from a replay, which skipping would prevent. */
+  private String skipDuplicates() {
+    boolean feeds =
+        design.componentsOf(topic.dataClass()).stream()
+            .anyMatch(each -> each.kind() == Component.Kind.FEED);
+    return "Make each consumer%s skip the events that it has already processed; see kafka/README.md."
+        .formatted(feeds ? " except that of a feed" : "");
   }
 }

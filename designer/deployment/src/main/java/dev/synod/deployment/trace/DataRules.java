@@ -11,6 +11,7 @@ import dev.synod.deployment.database.Lookup;
 import dev.synod.deployment.table.StoredClass;
 import dev.synod.deployment.topology.Cluster;
 import dev.synod.design.architecture.ClassDesign.Scheme;
+import dev.synod.design.architecture.Component;
 import dev.synod.design.architecture.Formatting;
 import dev.synod.design.architecture.Implementation;
 import dev.synod.design.architecture.OperationDesign.AnsweredBy;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds what implements the invariants, conflict handling and reads of a data class.
  *
+ * @param components the parts that hold values, copies or events of the data class
  * @param loss the failure that loses acknowledged writes of the data class; null if none does
  */
 public record DataRules(
@@ -40,6 +42,7 @@ public record DataRules(
     EngineSettings settings,
     StoredClass stored,
     Citations cite,
+    List<Component> components,
     @Nullable WriteLoss loss) {
 
   private static final String CONFLICT = "conflict.semantics";
@@ -71,7 +74,11 @@ public record DataRules(
       all.add(
           cite.application(
               "ops." + op.id(),
-              "Write the query, and create its index or the system that runs it."));
+              components.stream()
+                  .filter(part -> part.reads().contains(op.id()))
+                  .map(part -> "Write the query against %s.".formatted(part.id()))
+                  .findFirst()
+                  .orElse("Write the query, and create its index or the system that runs it.")));
     }
     return all;
   }

@@ -3,9 +3,13 @@ package dev.synod.design.architecture;
 import dev.synod.core.topology.Delay;
 import dev.synod.core.topology.Place;
 import dev.synod.design.document.RecordCodec;
+import dev.synod.design.requirements.AccessKey;
+import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClassBuilder;
 import dev.synod.design.requirements.Derivation;
 import dev.synod.design.requirements.Parts;
 import dev.synod.design.requirements.Requirements;
+import dev.synod.design.requirements.RequirementsBuilder;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -207,7 +211,25 @@ public record Design(
       // The queue of an endpoint is chosen after the data is divided.
       all = each.appliedTo(each.kind() == Derivation.Kind.EVENTS ? parts().appliedTo(all) : all);
     }
-    return parts().appliedTo(all);
+    Requirements divided = parts().appliedTo(all);
+    return components.stream().noneMatch(each -> each.kind() == Component.Kind.SUMMARY_TABLE)
+        ? divided
+        : RequirementsBuilder.from(divided)
+            .dataClasses(divided.dataClasses().stream().map(this::withSummaryKeys).toList())
+            .build();
+  }
+
+  private DataClass withSummaryKeys(DataClass data) {
+    Stream<AccessKey> totals =
+        componentsOf(data.id()).stream()
+            .filter(part -> part.kind() == Component.Kind.SUMMARY_TABLE)
+            .flatMap(part ->
+                data.keyedOps().stream()
+                    .filter(op -> part.reads().contains(op.id()) && !data.readsSummary(op))
+                    .map(op -> AccessKey.ofTotal(op, part.lagMs(), 0)));
+    return DataClassBuilder.from(data)
+        .accessKeys(Stream.concat(data.accessKeys().stream(), totals).toList())
+        .build();
   }
 
   /** Returns the components that hold values, copies or events of a data class. */

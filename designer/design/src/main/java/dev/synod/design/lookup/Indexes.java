@@ -60,7 +60,7 @@ public record Indexes(List<List<String>> unique, List<List<String>> added) {
    */
   private static Indexes besides(List<List<String>> unique, DataClass data) {
     List<Operation> lookups =
-        data.keyedOps().stream()
+        data.tableOps().stream()
             .filter(data::looksUp)
             .sorted(
                 Comparator.comparingInt((Operation op) -> op.exactKey().size())

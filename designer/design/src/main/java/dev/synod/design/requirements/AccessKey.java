@@ -24,4 +24,9 @@ public record AccessKey(
   public AccessKey {
     columns = List.copyOf(columns);
   }
+
+  /** Returns the key of an aggregate that reads one row of a summary table. */
+  public static AccessKey ofTotal(DataClass.Operation read, double toleratedLagMs, double hottest) {
+    return new AccessKey(read.id(), read.key(), toleratedLagMs, 1, hottest, false, true);
+  }
 }

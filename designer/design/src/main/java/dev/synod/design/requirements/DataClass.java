@@ -257,6 +257,11 @@ public record DataClass(
         .toList();
   }
 
+  /** Returns the keyed operations that use the table itself, and not a summary table. */
+  public List<Operation> tableOps() {
+    return keyedOps().stream().filter(op -> !readsSummary(op)).toList();
+  }
+
   /** Whether an operation finds its rows by other columns than the whole primary key. */
   public boolean looksUp(Operation operation) {
     return !operation.key().isEmpty() && operation.looksUp(keyColumns());

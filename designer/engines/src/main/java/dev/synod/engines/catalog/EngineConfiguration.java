@@ -264,8 +264,10 @@ public record EngineConfiguration(
    *
    * @param pair whether two do too where there are no more places, since people can let one go on
    *     alone
+   * @param mostMembers the limit that includes read replicas; null if there is none
    */
-  public record Voters(int min, @Nullable Integer max, boolean pair) {}
+  public record Voters(
+      int min, @Nullable Integer max, boolean pair, @Nullable Integer mostMembers) {}
 
   /**
    * An invariant that the engine enforces, and the statement for it.

@@ -65,6 +65,12 @@ public record ComponentProduct(
     BILLED_BYTES,
     /** The megabytes that one billed unit carries. */
     UNIT_MEGABYTES,
+    /** How long a queue keeps a message that no consumer has acknowledged. */
+    RETENTION_SECONDS,
+    /** The queues of a broker that keeps an order only within a whole queue. */
+    ORDERED_QUEUES,
+    /** The megabytes up to which the lag of the replication holds. */
+    REPLICATED_MEGABYTES,
     /** The lag of the replication to another region. */
     REPLICATION_SECONDS
   }
@@ -162,7 +168,8 @@ public record ComponentProduct(
                 unit,
                 Formatting.rounded(used, 3),
                 limit,
-                !List.of(Limited.VALUE_BYTES, Limited.HANDLER_SECONDS).contains(what),
+                !List.of(Limited.VALUE_BYTES, Limited.HANDLER_SECONDS, Limited.RETENTION_SECONDS)
+                    .contains(what),
                 relief));
   }
 

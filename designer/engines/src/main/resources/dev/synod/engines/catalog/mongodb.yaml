@@ -7,7 +7,8 @@ failover:
   basis: the median time to elect a new primary does not exceed 12 s
   source: {title: "MongoDB: Replica Set Elections", address: "https://www.mongodb.com/docs/v8.3/core/replica-set-elections/"}
 synchronous: true
-voters: {min: 3, max: 7}
+# https://www.mongodb.com/docs/manual/core/replica-set-members/
+voters: {min: 3, max: 7, mostMembers: 50}
 votersAcrossRegions: true
 readReplicas: true
 reads: [latest, session, replica]

@@ -296,7 +296,7 @@ class EngineCatalogueTest {
     Integer most = engine.voters().max();
     assertThat(most == null || most >= engine.voters().min()).isTrue();
     if (engine.replication() == Replication.SINGLE_SERVER) {
-      assertThat(engine.voters()).isEqualTo(new EngineConfiguration.Voters(1, 1, false));
+      assertThat(engine.voters()).isEqualTo(new EngineConfiguration.Voters(1, 1, false, null));
       assertThat(engine.synchronous()).isFalse();
       assertThat(engine.votersAcrossRegions()).isFalse();
     } else {

@@ -25,8 +25,6 @@ import java.util.Objects;
 /** Derives the clusters of a diagram from the deployments of a design. */
 final class Clusters {
 
-  private static final int MAX_NAMED_CLASSES = 6;
-
   private Clusters() {}
 
   static List<Cluster> of(Design design) {
@@ -56,10 +54,7 @@ final class Clusters {
   }
 
   static String names(List<String> classes) {
-    int unnamed = classes.size() - MAX_NAMED_CLASSES;
-    return unnamed > 1
-        ? String.join(", ", classes.subList(0, MAX_NAMED_CLASSES)) + " and " + unnamed + " more"
-        : String.join(", ", classes);
+    return String.join(", ", classes);
   }
 
   private static List<String> facts(Deployment deployment, List<ReadCache> cached) {

@@ -28,8 +28,6 @@ import java.util.stream.Stream;
 /** Derives the graph of a system from its design. */
 final class SystemGraphs {
 
-  private static final int MAX_NAMED = 2;
-
   private record Ends(Part from, Part to, boolean isEvent) {}
 
   private final Design design;
@@ -58,13 +56,11 @@ final class SystemGraphs {
     graph.labels.forEach((ends, names) ->
         arrows.add(
             new Arrow(
-                parts.indexOf(ends.from), parts.indexOf(ends.to), ends.isEvent, some(names))));
+                parts.indexOf(ends.from),
+                parts.indexOf(ends.to),
+                ends.isEvent,
+                String.join(", ", names))));
     return new SystemGraph(parts, arrows);
-  }
-
-  private static String some(Set<String> names) {
-    String first = String.join(", ", names.stream().limit(MAX_NAMED).toList());
-    return names.size() > MAX_NAMED ? first + " +" + (names.size() - MAX_NAMED) : first;
   }
 
   private void findHomes() {

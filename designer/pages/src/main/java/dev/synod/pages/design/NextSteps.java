@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The next steps of a team that has a design. */
 final class NextSteps {
@@ -35,16 +34,10 @@ final class NextSteps {
 
   /** For each refused limit, what to change in the requirements. */
   private static List<String> relax(Design design) {
-    List<String> steps =
-        design.refusals().stream()
-            .map(each -> remedies(design, each).orElseGet(() -> ideas(design, each)))
-            .distinct()
-            .toList();
-    if (steps.size() <= MOST) {
-      return steps;
-    }
-    String others = "Resolve the other %d conflicts.".formatted(steps.size() - MOST + 1);
-    return Stream.concat(steps.stream().limit(MOST - 1), Stream.of(others)).toList();
+    return design.refusals().stream()
+        .map(each -> remedies(design, each).orElseGet(() -> ideas(design, each)))
+        .distinct()
+        .toList();
   }
 
   private static Optional<String> remedies(Design design, UnmetLimit conflict) {

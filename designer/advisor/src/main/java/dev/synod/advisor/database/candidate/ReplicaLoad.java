@@ -334,6 +334,17 @@ public record ReplicaLoad(
         Collections.nCopies(copies.size(), written), written, read, Requests.NONE, all);
   }
 
+  /** Returns the busiest copy's share of the reads that any copy may answer. */
+  double shareOfNearbyReads() {
+    double all =
+        calls.stream()
+            .filter(each -> each.executor == Executor.NEAREST_COPY)
+            .mapToDouble(each -> each.requests(each.perSecond).bytes)
+            .sum();
+    double most = copies.stream().mapToDouble(each -> each.bytes - stored.bytes).max().orElse(0);
+    return all == 0 ? 1 : Math.min(1, most / all);
+  }
+
   /** The same if a part of it cannot be partitioned, as with the hottest key. */
   ReplicaLoad withHottest(ReplicaLoad part) {
     Requests together = part.copies.getFirst().plus(part.leading);

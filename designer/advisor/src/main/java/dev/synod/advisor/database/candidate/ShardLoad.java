@@ -13,7 +13,6 @@ import dev.synod.engines.service.ManagedService;
 import dev.synod.engines.service.ManagedServices;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The load of data classes on an engine, which grows with the number of shards if lookups ask all.
@@ -46,17 +45,8 @@ public record ShardLoad(ReplicaLoad load, List<Calls> scattered) {
       EngineKeys keys = EngineKeys.of(engine, needs.data());
       ReplicaLoad load = loads.get(index);
       for (DerivedCopy copy : DerivedCopy.of(engine, needs.data())) {
-        List<OperationNeed> ofCopy = copy.calls(needs);
-        withCopies.add(load.ofOthers(ofCopy));
-        hot.add(
-            load.ofOthers(
-                    Stream.concat(
-                            ofCopy.stream()
-                                .filter(need -> need.writes() && !copy.key().aggregates()),
-                            needs.operations().stream()
-                                .filter(need -> copy.serves(need.operation())))
-                        .toList())
-                .times(hasKeyQuota(engine) ? 0 : copy.key().hottest()));
+        withCopies.add(load.ofOthers(copy.calls(needs)));
+        hot.add(onCopy(copy, needs, load).times(hasKeyQuota(engine) ? 0 : copy.key().hottest()));
       }
       double share = keys.indivisibleShare();
       if (share > 0) {
@@ -77,6 +67,24 @@ public record ShardLoad(ReplicaLoad load, List<Calls> scattered) {
     }
     ReplicaLoad all = ReplicaLoad.sum(withCopies).withReads(once, 1);
     return new ShardLoad(hot.isEmpty() ? all : all.withHottest(ReplicaLoad.sum(hot)), scattered);
+  }
+
+  /** Returns the load that the values of a copy share. Writes to a total are batched. */
+  private static ReplicaLoad onCopy(DerivedCopy copy, ClassNeeds needs, ReplicaLoad load) {
+    List<ReplicaLoad> parts = new ArrayList<>();
+    parts.add(
+        load.ofOthers(
+            copy.calls(needs).stream()
+                .filter(need -> need.writes() && !copy.key().aggregates())
+                .toList()));
+    for (int at = 0; at < needs.operations().size(); at++) {
+      OperationNeed need = needs.operations().get(at);
+      if (copy.serves(need.operation())) {
+        boolean spread = load.calls().get(at).executor() == Executor.NEAREST_COPY;
+        parts.add(load.ofOthers(List.of(need)).times(spread ? load.shareOfNearbyReads() : 1));
+      }
+    }
+    return ReplicaLoad.sum(parts);
   }
 
   /** The quota of a key replaces the capacity of a node as the limit of a copy's hottest value. */

@@ -3,8 +3,8 @@ package dev.synod.advisor.database.choice;
 import dev.synod.advisor.database.candidate.AccessFit;
 import dev.synod.advisor.database.candidate.ClassOptions;
 import dev.synod.advisor.database.candidate.Constraints;
-import dev.synod.advisor.database.candidate.PlacementOption;
 import dev.synod.advisor.database.candidate.ReplicaLoad;
+import dev.synod.advisor.database.candidate.ShardLoad;
 import dev.synod.advisor.database.search.ExceededLimit;
 import dev.synod.advisor.database.search.PlacementSearch;
 import dev.synod.advisor.database.shard.CommonKey;
@@ -25,6 +25,7 @@ import dev.synod.design.requirements.DataClassBuilder;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.Ordering;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class Overload {
 
   private static final String HOT_KEY =
       "The load on the hottest key exceeds the capacity of one node, and a single key cannot be"
-          + " partitioned. Split its value across several keys, or allow stale reads";
+          + " partitioned. Split its value across several keys";
   private static final String TOO_MUCH =
       "The load exceeds the capacity of one node, and Synod has no sharded topology that meets the"
           + " other requirements";
@@ -98,11 +99,54 @@ final class Overload {
             dataClass.nodeFailures()));
   }
 
+  /** The load of a placement on an engine. */
+  private record EngineLoad(ReplicaLoad load, Ordering ordering) {
+    ReplicaLoad.Shares on(Machine machine) {
+      return load.on(machine, ordering);
+    }
+  }
+
+  /** Returns the load of each candidate, with its derived copies and its hottest value. */
+  private static List<EngineLoad> loads(ClassOptions dataClass, PlacementSearch search) {
+    List<ClassNeeds> needs = List.of(dataClass.needs());
+    List<EngineLoad> all =
+        search
+            .candidatesOf(dataClass)
+            .map(each ->
+                new EngineLoad(
+                    ShardLoad.of(each.engine(), needs, List.of(each.option(0).load())).load(),
+                    Ordering.of(each.engine())))
+            .toList();
+    return all.isEmpty()
+        ? dataClass.options().values().stream()
+            .map(each -> new EngineLoad(each.load(), Ordering.LED))
+            .toList()
+        : all;
+  }
+
+  /** The load fits while all nodes are up, so the data or the reserve for a failure does not. */
+  private static UnmetLimit withinLoad(ClassOptions dataClass, Machine machine) {
+    double stored = ClassRequirements.storageGb(dataClass.data());
+    double disk = machine.storageGb();
+    return ConflictingRequirements.conflict(
+        dataClass,
+        stored > disk ? List.of("storageGb", "nodes.storageGb") : List.of("ops.rate", "storageGb"),
+        (stored > disk
+                ? "The data"
+                : "The load after a node failure, or the data with its indexes and copies,")
+            + " does not fit on one node, and Synod has no sharded topology that meets the"
+            + " other requirements.",
+        List.of(
+            new NamedQuantity("storageGb", stored, "GB", Basis.MEASURED_INPUT),
+            new NamedQuantity("nodes.storageGb", disk, "GB", Basis.MEASURED_INPUT)));
+  }
+
   private static UnmetLimit on(ClassOptions dataClass, Machine machine, PlacementSearch search) {
     double least = Double.POSITIVE_INFINITY;
     double hottest = 0;
-    for (PlacementOption option : dataClass.options().values()) {
-      ReplicaLoad.Shares load = option.load().on(machine, Ordering.LED);
+    List<EngineLoad> loads = loads(dataClass, search);
+    for (EngineLoad each : loads) {
+      ReplicaLoad.Shares load = each.on(machine);
       if (load.first(1) < least) {
         least = load.first(1);
         hottest = load.hottest();
@@ -110,23 +154,13 @@ final class Overload {
     }
     double limit = machine.maxUtilisation();
     boolean hot = hottest >= limit;
-    double stored = ClassRequirements.storageGb(dataClass.data());
-    double disk = machine.storageGb();
     if (!hot && least <= limit) {
-      return ConflictingRequirements.conflict(
-          dataClass,
-          List.of("storageGb", "nodes.storageGb"),
-          "The data does not fit on one node, and Synod has no sharded topology that meets the"
-              + " other requirements.",
-          List.of(
-              new NamedQuantity("storageGb", stored, "GB", Basis.MEASURED_INPUT),
-              new NamedQuantity("nodes.storageGb", disk, "GB", Basis.MEASURED_INPUT)));
+      return withinLoad(dataClass, machine);
     }
     List<String> keys =
         new ArrayList<>(List.of("ops.rate", "nodes.readsPerSecond and writesPerSecond"));
-    List<String> sentences = new ArrayList<>(List.of(hot ? HOT_KEY : TOO_MUCH));
-    List<NamedQuantity> numbers =
-        figures(dataClass, machine, hot, hot ? hottest : least, sentences);
+    List<String> sentences = new ArrayList<>(List.of(hot ? hotKey(dataClass) : TOO_MUCH));
+    List<NamedQuantity> numbers = figures(loads, machine, hot, hot ? hottest : least, sentences);
     obstacleToShards(dataClass, search).ifPresent(sentences::add);
     noteLongDurations(dataClass, sentences);
     noteShardKey(dataClass.data(), least / limit, sentences);
@@ -171,6 +205,15 @@ final class Overload {
     }
   }
 
+  private static String hotKey(ClassOptions dataClass) {
+    return HOT_KEY
+        + dataClass.needs().operations().stream()
+            .max(Comparator.comparingDouble(need -> need.operation().totalRate()))
+            .filter(need -> !need.writes())
+            .map(read -> read.staleness() == null ? ", or allow stale reads" : ", or cache it")
+            .orElse("");
+  }
+
   private static void noteLongDurations(ClassOptions dataClass, List<String> sentences) {
     List<String> slow =
         dataClass.data().ops().stream()
@@ -186,7 +229,7 @@ final class Overload {
 
   /** The load in shares of a node, and in vCPUs if their number is known and is the limit. */
   private static List<NamedQuantity> figures(
-      ClassOptions dataClass, Machine machine, boolean hot, double share, List<String> sentences) {
+      List<EngineLoad> loads, Machine machine, boolean hot, double share, List<String> sentences) {
     double limit = machine.maxUtilisation();
     List<NamedQuantity> numbers = new ArrayList<>();
     numbers.add(
@@ -195,8 +238,8 @@ final class Overload {
     numbers.add(new NamedQuantity("allowed", limit, "machines", Basis.MEASURED_INPUT));
     MachineType type = machine.type();
     double busy =
-        dataClass.options().values().stream()
-            .map(option -> option.load().on(machine.withUnlimitedNetwork(), Ordering.LED))
+        loads.stream()
+            .map(each -> each.on(machine.withUnlimitedNetwork()))
             .mapToDouble(load -> hot ? load.hottest() : load.first(1))
             .min()
             .orElse(0);

@@ -295,6 +295,11 @@ public final class PlacementSearch {
         planner, dataClass.needs(), candidates(List.of(dataClass), engine -> true));
   }
 
+  /** Returns the placements of a class on each engine that supports them. */
+  public Stream<Candidate> candidatesOf(ClassOptions dataClass) {
+    return anyRows(List.of(dataClass), engine -> true).filter(each -> each.holds() != 0);
+  }
+
   /** The limits of providers that keep some engines from holding a class. */
   public List<ExceededLimit> exceededLimits(
       ClassOptions dataClass, Predicate<EngineConfiguration> engines) {

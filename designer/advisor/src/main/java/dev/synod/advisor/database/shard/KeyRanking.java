@@ -179,7 +179,7 @@ record KeyRanking(List<DataClass> classes, List<KeyScore> keys) {
     classes.forEach(data -> shared.subjects(data).forEach(subject -> add.accept(List.of(subject))));
     for (DataClass data : classes) {
       data.ops().stream()
-          .filter(op -> data.looksUp(op) && !op.exactKey().isEmpty())
+          .filter(op -> data.looksUp(op) && !data.readsSummary(op) && !op.exactKey().isEmpty())
           .forEach(op -> add.accept(shared.subjects(data, op.exactKey())));
     }
     return all.values().stream()

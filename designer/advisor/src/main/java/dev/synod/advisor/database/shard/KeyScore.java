@@ -103,7 +103,7 @@ final class KeyScore {
         }
       }
     }
-    for (Operation op : data.keyedOps()) {
+    for (Operation op : data.tableOps()) {
       boolean local = copied ? !op.kind().writes() : routes(data, op) && !checked.contains(op.id());
       (op.kind().writes() ? writes : reads).add(rate(op), local);
       if (!local) {

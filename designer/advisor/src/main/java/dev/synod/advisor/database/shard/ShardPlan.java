@@ -76,12 +76,14 @@ public final class ShardPlan {
         .shardKey(shardKey)
         .lookupIndexes(indexes)
         .accessKeys(
-            data.ops().stream()
-                .filter(op ->
-                    isStated(data)
-                        && op.kind() != OperationKind.INSERT
-                        && (op.pick() == null || !op.key().isEmpty()))
-                .map(op -> accessKey(data, op, transactions))
+            Stream.concat(
+                    data.ops().stream()
+                        .filter(op ->
+                            isStated(data)
+                                && op.kind() != OperationKind.INSERT
+                                && (op.pick() == null || !op.key().isEmpty()))
+                        .map(op -> accessKey(data, op, transactions)),
+                    data.accessKeys().stream().filter(AccessKey::aggregates))
                 .toList())
         .ops(withIndexWork(data, indexes))
         .eachOp(op -> withLookupWork(data, op))

@@ -8,6 +8,7 @@ import dev.synod.engines.catalog.EngineConfiguration;
 import dev.synod.engines.catalog.Ordering;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +90,10 @@ public record ClusterSize(
         readers =
             new ReplicaFailures(outages, load, readers, storageGb, tolerated(limit)).reinforced();
       }
-      return readers == null ? null : scaling.size(load, readers);
+      int most = Objects.requireNonNullElse(engine.voters().mostMembers(), Integer.MAX_VALUE);
+      return readers == null || placement.size() + readers.size() > most
+          ? null
+          : scaling.size(load, readers);
     }
     IntToDoubleFunction limitWith =
         leaders -> safe ? limit : new GroupFailures(outages, load, leaders).limit(limit);

@@ -80,14 +80,14 @@ record EngineExamination(Requirements requirements, Trials trials, DataClass dat
     String limit = feature == null ? limit(nearest, limits) : feature;
     if (limit != null) {
       if (feature == null && data.engine() == null && isShardedForAssumedCpu(nearest, pinned)) {
-        return unmeasuredCpu(nearest);
+        return unmeasuredCpu(nearest, pinned);
       }
       boolean comesNear = nearest.shards() == 1 && nearest.concessions().isEmpty();
       return new Examination(
           engine,
           comesNear ? Obstacle.NEAR_LIMIT : Obstacle.LIMIT,
           nearest,
-          (limit + ". " + alternative(nearest)).strip(),
+          (limit + ". " + alternative(nearest, pinned)).strip(),
           List.of());
     }
     return nearest.shards() > 1 ? outgrown(nearest) : stays(nearest, limits);
@@ -100,9 +100,7 @@ record EngineExamination(Requirements requirements, Trials trials, DataClass dat
       return new Examination(engine, Obstacle.STANDBY, null, "", List.of());
     }
     return Examination.limited(
-        engine,
-        "Synod has no design on it that comes close",
-        plain.choice().refusals().stream().map(UnmetLimit::explanation).findFirst().orElse(""));
+        engine, "Synod has no design on it that comes close", refusal(pinned));
   }
 
   /** The engine is excluded, or none of its services is offered in the regions. */
@@ -147,10 +145,14 @@ record EngineExamination(Requirements requirements, Trials trials, DataClass dat
     return reasons.stream().filter(Objects::nonNull).findFirst().orElse(null);
   }
 
-  private static String alternative(NearestDesign nearest) {
-    return nearest.shards() > 1
+  private String alternative(NearestDesign nearest, DataClass pinned) {
+    if (nearest.shards() == 1) {
+      return "The best design on the present engine is %s.".formatted(nearest.phrase());
+    }
+    return EngineCatalogue.named(engine).getFirst().isLocalSql()
+            || !nearest.exceededLimit().isEmpty()
         ? ""
-        : "The best design on the present engine is %s.".formatted(nearest.phrase());
+        : refusal(pinned);
   }
 
   /** The item remains only if no move finds shards that carry the load. */
@@ -189,15 +191,29 @@ record EngineExamination(Requirements requirements, Trials trials, DataClass dat
     return trial.repeats(nearest.trial()) && trial.missed().isEmpty();
   }
 
-  private Examination unmeasuredCpu(NearestDesign nearest) {
+  private Examination unmeasuredCpu(NearestDesign nearest, DataClass pinned) {
+    // An engine that partitions by itself gains nothing from shards, so its refusal has the cause.
+    String doubt =
+        EngineCatalogue.named(engine).getFirst().isLocalSql()
+            ? ("Whether one %s primary sustains the load is unknown. With the assumed CPU time per"
+                    + " operation, it takes %s. That assumption")
+                .formatted(engine, nearest.phrase())
+            : "Whether %s sustains the load is unknown. %s The assumed CPU time per operation"
+                .formatted(engine, refusal(pinned));
     return undesigned(
         Cause.ASSUMED_FIGURE,
-        ("Whether one %s primary sustains the load is unknown. With the assumed CPU time per"
-                + " operation, it takes %s. That assumption can be four times too high, which is"
-                + " enough to explain the difference, so the data class stays on %s.")
-            .formatted(engine, nearest.phrase(), engine),
+        ("%s can be four times too high, which is enough to explain the difference, so the data"
+                + " class stays on %s.")
+            .formatted(doubt, engine),
         "to measure the operations, and to state their `durationMs` or `work` (0.3 for one"
             + " row by its key)");
+  }
+
+  private String refusal(DataClass pinned) {
+    return trials.of(Rewritten.only(requirements, pinned), List.of()).choice().refusals().stream()
+        .map(UnmetLimit::explanation)
+        .findFirst()
+        .orElse("");
   }
 
   private Examination undesigned(Cause cause, String reason, String usualAnswer) {

@@ -21,6 +21,10 @@ final class Additions {
                 after
                     .deploymentOf(old.classes().getFirst())
                     .flatMap(now -> addition(old, now))
+                    .map(part ->
+                        before.deployments().size() == 1
+                            ? part
+                            : part + " for " + Formatting.names(old.classes()))
                     .stream())
             .distinct()
             .toList();

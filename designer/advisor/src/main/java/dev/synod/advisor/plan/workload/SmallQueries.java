@@ -75,7 +75,7 @@ public final class SmallQueries {
     return read.durationMs() == null && read.work() == null;
   }
 
-  private List<Elsewhere> small(DataClass data) {
+  List<Elsewhere> small(DataClass data) {
     List<String> engines =
         data.engine() == null ? original.givenEngines().have() : List.of(data.engine());
     return engines.stream().anyMatch(SmallQueries::isSql)

@@ -15,6 +15,7 @@ import dev.synod.design.requirements.Requirements;
 import dev.synod.design.requirements.RequirementsBuilder;
 import dev.synod.engines.component.ComponentProduct;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -22,34 +23,48 @@ import java.util.stream.Stream;
  */
 record SummaryTables(Requirements requirements) {
 
-  /** Returns the requirements with a read of a derived copy in place of each such aggregate. */
+  /**
+   * Returns the requirements with the key of each summary table. This comes before the choice of
+   * shard keys and indexes, which an aggregate with a summary table must not influence.
+   */
+  Requirements withKeys() {
+    return withEach(this::withKeys);
+  }
+
+  /** Returns the requirements with a read in place of each aggregate that has such a key. */
   Requirements asReads() {
+    return withEach(SummaryTables::asReads);
+  }
+
+  private Requirements withEach(UnaryOperator<DataClass> change) {
     return RequirementsBuilder.from(requirements)
-        .dataClasses(requirements.dataClasses().stream().map(this::asReads).toList())
+        .dataClasses(requirements.dataClasses().stream().map(change).toList())
         .build();
   }
 
-  private DataClass asReads(DataClass data) {
-    List<Elsewhere> served =
-        data.elsewhere().stream().filter(query -> isServed(query, data)).toList();
-    List<Operation> reads = served.stream().map(Elsewhere::read).toList();
+  private DataClass withKeys(DataClass data) {
+    List<Elsewhere> small = new SmallQueries(requirements).small(data);
     return DataClassBuilder.from(data)
-        .ops(Stream.concat(data.ops().stream(), reads.stream()).toList())
         .accessKeys(
-            Stream.concat(
-                    data.accessKeys().stream(),
-                    reads.stream()
-                        .map(read ->
-                            new AccessKey(
-                                read.id(),
-                                read.key(),
-                                toleratedLagMs(read, data),
-                                1,
-                                new ColumnValues(data, read.exactKey()).hottest(),
-                                false,
-                                true)))
+            data.elsewhere().stream()
+                .filter(query -> !small.contains(query) && isServed(query, data))
+                .map(Elsewhere::read)
+                .map(read ->
+                    AccessKey.ofTotal(
+                        read,
+                        toleratedLagMs(read, data),
+                        new ColumnValues(data, read.exactKey()).hottest()))
                 .toList())
-        .elsewhere(data.elsewhere().stream().filter(query -> !served.contains(query)).toList())
+        .build();
+  }
+
+  private static DataClass asReads(DataClass data) {
+    Stream<Operation> reads =
+        data.elsewhere().stream().map(Elsewhere::read).filter(data::readsSummary);
+    return DataClassBuilder.from(data)
+        .ops(Stream.concat(data.ops().stream(), reads).toList())
+        .elsewhere(
+            data.elsewhere().stream().filter(each -> !data.readsSummary(each.read())).toList())
         .build();
   }
 

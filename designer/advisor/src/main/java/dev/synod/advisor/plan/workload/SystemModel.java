@@ -71,7 +71,8 @@ public record SystemModel(
         }
       }
     }
-    SmallQueries queries = new SmallQueries(ShardPlan.appliedTo(withSkew(all)));
+    SmallQueries queries =
+        new SmallQueries(ShardPlan.appliedTo(new SummaryTables(withSkew(all)).withKeys()));
     return new SystemModel(
         written, new SummaryTables(queries.asReads()).asReads(), products, queries, files, feeds);
   }

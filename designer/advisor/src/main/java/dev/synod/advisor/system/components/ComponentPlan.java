@@ -245,6 +245,7 @@ public final class ComponentPlan {
                         : each)
                 .toList())
         .addUnmet(undecided)
+        .addUnmet(copies.withoutTransactions())
         .build();
   }
 

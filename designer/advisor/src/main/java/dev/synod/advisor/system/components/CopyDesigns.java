@@ -6,20 +6,24 @@ import dev.synod.advisor.needs.DerivedCopy;
 import dev.synod.advisor.prediction.latency.CallTime;
 import dev.synod.advisor.prediction.latency.PredictedLatencies;
 import dev.synod.advisor.prediction.load.Work;
+import dev.synod.design.architecture.Cause;
 import dev.synod.design.architecture.Component;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.Formatting;
 import dev.synod.design.architecture.Predicted;
+import dev.synod.design.architecture.UnmetLimit;
 import dev.synod.design.clouds.ListPrices;
 import dev.synod.design.lookup.KeyAccess;
 import dev.synod.design.requirements.AccessKey;
 import dev.synod.design.requirements.DataClass;
+import dev.synod.design.requirements.DataClass.Operation;
 import dev.synod.design.requirements.DataSize;
 import dev.synod.design.requirements.Feed;
 import dev.synod.design.requirements.Requirements;
 import dev.synod.engines.catalog.EngineCatalogue;
 import dev.synod.engines.catalog.EngineConfiguration;
+import dev.synod.engines.catalog.TransactionSupport;
 import dev.synod.engines.service.ManagedService;
 import dev.synod.engines.service.ManagedServices;
 import java.util.ArrayList;
@@ -77,8 +81,7 @@ record CopyDesigns(Requirements requirements, Design design) {
             + " stream. In the same transaction, advance the position of that source, on condition"
             + " that it is still the one that you read. Serial IDs do not commit in order, so"
             + " read an outbox by transaction ID, and only below the oldest running"
-            + " transaction; if the database has no such IDs, use its change stream. Synod has no"
-            + " recipe for a database without transactions over several keys.");
+            + " transaction; if the database has no such IDs, use its change stream.");
 
     private final Component.Kind kind;
     private final String role;
@@ -113,7 +116,36 @@ record CopyDesigns(Requirements requirements, Design design) {
     return all;
   }
 
-  private static Component component(DataClass data, EngineConfiguration engine, DerivedCopy copy) {
+  /** Returns the summary tables that cannot add a change and record its position atomically. */
+  List<UnmetLimit> withoutTransactions() {
+    return underOtherKeys().stream()
+        .filter(part -> part.kind() == Component.Kind.SUMMARY_TABLE)
+        .filter(part ->
+            design
+                .deploymentOf(part.dataClass())
+                .map(EngineCatalogue::of)
+                .filter(engine ->
+                    !engine.isLocalSql()
+                        && engine.transactions().scope() != TransactionSupport.Scope.ALL)
+                .isPresent())
+        .flatMap(part ->
+            part.reads().stream()
+                .map(read ->
+                    UnmetLimit.ofKey(
+                            Cause.LIMIT_OF_SYNOD,
+                            part.dataClass(),
+                            read,
+                            ("This configuration of %s has no transactions over several keys, so"
+                                    + " the setup of `%s` cannot be followed, and a retry"
+                                    + " can count a row twice.")
+                                .formatted(part.product(), part.id()))
+                        .withUsualAnswer(
+                            "a stream processor that computes the totals and overwrites them, or"
+                                + " `engine: PostgreSQL` for this data class")))
+        .toList();
+  }
+
+  private Component component(DataClass data, EngineConfiguration engine, DerivedCopy copy) {
     List<String> reads = copy.lookups().stream().map(AccessKey::operation).toList();
     String key = String.join(", ", copy.key().columns());
     ManagedService.GlobalIndex index = copy.index();
@@ -176,7 +208,26 @@ record CopyDesigns(Requirements requirements, Design design) {
         * service.writes().of(copy.bytesFor(DerivedCopy.rowBytes(data)), false);
   }
 
-  private static List<Component.Capacity> capacities(
+  private double missShare(DataClass data, Operation read) {
+    return design.readCaches().stream()
+        .filter(
+            cache -> cache.dataClass().equals(data.id()) && cache.operations().contains(read.id()))
+        .mapToDouble(cache -> 1 - cache.hitRate().share())
+        .max()
+        .orElse(1);
+  }
+
+  private double readUnits(DataClass data, ManagedService service, DerivedCopy copy) {
+    return data.ops().stream()
+        .filter(copy::serves)
+        .mapToDouble(op ->
+            missShare(data, op)
+                * op.totalRate()
+                * service.reads().of(Work.payloadBytes(op) / op.rowsPerCall(), copy.lags()))
+        .sum();
+  }
+
+  private List<Component.Capacity> capacities(
       DataClass data, EngineConfiguration engine, DerivedCopy copy) {
     ManagedService service = ManagedServices.of(engine);
     List<Component.Capacity> all = new ArrayList<>();
@@ -194,13 +245,7 @@ record CopyDesigns(Requirements requirements, Design design) {
               relief));
     }
     if (service != null && hottest > 0) {
-      double reads =
-          data.ops().stream()
-              .filter(copy::serves)
-              .mapToDouble(op ->
-                  op.totalRate()
-                      * service.reads().of(Work.payloadBytes(op) / op.rowsPerCall(), copy.lags()))
-              .sum();
+      double reads = readUnits(data, service, copy);
       // A batch adds many changes to a total in one write.
       Optional.ofNullable(service.limits().keyWrites())
           .filter(any -> !copy.key().aggregates())
@@ -311,19 +356,21 @@ record CopyDesigns(Requirements requirements, Design design) {
         "%s entries/s".formatted(Formatting.amount(feed.entriesPerSecond())),
         "A new row appears within %s, and later after a failure."
             .formatted(Formatting.spanOfMillis(feed.lagMs())),
-        ("Write the consumer. Keep each feed as a sorted set"
-                + " of keys, not as the single value of the generated"
-                + " schema, and rebuild a missing feed by merging."
-                + " A failover can drop recent entries, so replay the events"
-                + " from before it; adding a key twice does no harm."
-                + " Merge the rows of authors with more than %s readers"
-                + " on each read instead.")
-            .formatted(Formatting.estimate(Feed.ENTRIES_PER_SECOND * feed.lagMs() / 2e3)),
-        ("A row is assumed to have as many readers as a read"
-                + " has authors. A feed keeps %d entries for at most %d"
-                + " days. Looking up the readers and rebuilding feeds"
-                + " are not in the load.")
-            .formatted(Feed.MOST_ENTRIES, Feed.KEPT_DAYS));
+        ("Add each row's author and time to its table, with an index, and index "
+                + "the follows by reader. Keep each feed as a sorted set of keys by that "
+                + "time, not as the single value of the generated schema; trim it to %d "
+                + "keys, and expire it after %d days. Rebuild a feed by adding the merged "
+                + "keys and a marker, whenever the marker is missing. On a follow or "
+                + "unfollow, add or remove that author's keys. Read past deleted rows. A "
+                + "failover can drop recent entries, so replay the events from before it; "
+                + "this consumer must not skip events that it has seen. Merge the rows of "
+                + "authors with more than %s readers on each read instead.")
+            .formatted(
+                Feed.MOST_ENTRIES,
+                Feed.KEPT_DAYS,
+                Formatting.estimate(Feed.ENTRIES_PER_SECOND * feed.lagMs() / 2e3)),
+        "A row is assumed to have as many readers as a read has authors. Looking "
+            + "up the readers and rebuilding feeds are not in the load.");
   }
 
   private static String assumptions(DerivedCopy copy) {

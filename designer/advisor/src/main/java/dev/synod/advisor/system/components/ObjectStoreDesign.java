@@ -170,6 +170,11 @@ record ObjectStoreDesign(StoredFiles files, Sites sites) {
                     writes().stream().filter(op -> op.kind() != OperationKind.INSERT).toList()),
                 "writes/s of one object",
                 "a new object for each write (`kind: insert`)"),
+            store.capacity(
+                Limited.REPLICATED_MEGABYTES,
+                sites.standby().isEmpty() || writesTwice() ? 0 : 1e3 * gigabytesPerSecond(writes()),
+                "MB/s of replication",
+                "a higher quota, without which the replication has no time limit"),
             store.capacity(Limited.REQUESTS, Sites.rate(files.transfers()), "requests/s", accounts),
             store.capacity(
                 Limited.MEGABYTES, 1e3 * gigabytesPerSecond(writes()), "MB/s of uploads", accounts))
@@ -228,13 +233,14 @@ record ObjectStoreDesign(StoredFiles files, Sites sites) {
     return "Create a bucket that is redundant across zones, spread the keys over prefixes, and let"
         + " clients use signed URLs."
         + (files.keepsMetadata()
-            ? " Upload each version under a new key, and then commit its row if the version of the"
-                + " row is unchanged. Remove the objects that no row names once they are older"
-                + " than any running write."
+            ? " Upload each version under a new key, and then commit its row if the "
+                + "row's version and object key are unchanged. Remove an object only if no "
+                + "row names it in two sweeps that are further apart than any write or "
+                + "signed URL lasts."
             : data().rejectsConcurrentWrites() || !data().invariants().isEmpty()
                 ? " Make each write conditional on the version or the absence of its object."
                 : "")
-        + (data().expiresAfterSeconds() == null
+        + (data().expiresAfterSeconds() == null || files.keepsMetadata()
             ? ""
             : " Expire objects with a lifecycle rule, and check the expiry on each read, because"
                 + " deletion is delayed.")
@@ -242,7 +248,9 @@ record ObjectStoreDesign(StoredFiles files, Sites sites) {
             ? ""
             : writesTwice()
                 ? " Acknowledge an upload only when both regions have it."
-                : " Enable the replication option with a 15-minute target.");
+                : " Enable the replication option with a 15-minute target. If it needs "
+                    + "versioning, replicate delete markers, and expire noncurrent versions in "
+                    + "both buckets.");
   }
 
   private String describeMetadataReads() {

@@ -71,19 +71,10 @@ record SearchIndexDesign(
                     .calls(op, op.kind().writes() ? List.of(sites.home()) : serving(), timeOf(op))
                     .stream())
             .toList(),
-        List.of(
-            new Component.Capacity(
-                "search nodes",
-                nodes(),
-                MOST_NODES,
-                true,
-                routing().isEmpty() && vcpusForLoad() == vcpus()
-                    ? "an index of the recent rows for most searches, or to route each search by a"
-                        + " `key`"
-                    : "to index less data, or to divide it among several clusters")),
+        capacities(),
         new Component.Hosting(
             regions,
-            copies() == ZONES ? AVAILABILITY_WITH_STANDBY : engine.availability(),
+            copiesForAvailability() == ZONES ? AVAILABILITY_WITH_STANDBY : engine.availability(),
             sites.survivesZone(engine),
             regions.size() > 1 ? (Double) (LAG_MS / 1e3) : null,
             engine.charges(
@@ -92,6 +83,29 @@ record SearchIndexDesign(
                     regions.size() * nodes() * nodeVcpus(),
                     Billed.STORAGE,
                     regions.size() * storedGb()))));
+  }
+
+  private List<Component.Capacity> capacities() {
+    Component.Capacity nodes =
+        new Component.Capacity(
+            "search nodes",
+            nodes(),
+            MOST_NODES,
+            true,
+            routing().isEmpty() && vcpusForLoad() == vcpus()
+                ? "an index of the recent rows for most searches, or to route each search by a"
+                    + " `key`"
+                : "to index less data, or to divide it among several clusters");
+    return Stream.concat(
+            Stream.of(nodes),
+            engine
+                .capacity(
+                    ComponentProduct.Limited.VALUE_BYTES,
+                    DerivedCopy.rowBytes(data),
+                    "bytes in a document",
+                    "to divide the documents")
+                .stream())
+        .toList();
   }
 
   private boolean isWhole() {
@@ -115,7 +129,13 @@ record SearchIndexDesign(
     return isTooFar ? sites.nearCallers(reads()) : home;
   }
 
+  /** A copy of a shard runs on one node, so searches that exceed the copies need more of them. */
   private int copies() {
+    double spareVcpus = shards() * LARGEST_NODE_VCPUS - vcpusForWrites();
+    return (int) Math.max(copiesForAvailability(), Math.ceil(vcpusForReads() / spareVcpus));
+  }
+
+  private int copiesForAvailability() {
     Double asked = data.slo() == null ? null : data.slo().availability();
     return asked != null && asked > engine.availability() ? ZONES : 2;
   }
@@ -129,8 +149,10 @@ record SearchIndexDesign(
     return Math.ceil(copies() * OVERHEAD * indexedGb());
   }
 
+  /** The writes of a shard take at most half of the largest node. */
   private double shards() {
-    return Math.max(1, Math.ceil(indexedGb() / SHARD_GB));
+    double forWrites = 2 * vcpusForWrites() / LARGEST_NODE_VCPUS;
+    return Math.max(1, Math.ceil(Math.max(indexedGb() / SHARD_GB, forWrites)));
   }
 
   /** The documents can be routed by one key only, which all searches must then name. */
@@ -164,14 +186,23 @@ record SearchIndexDesign(
     return Sites.rate(data.ops().stream().filter(Events::isCausedBy).toList());
   }
 
-  /** The nodes are at most half busy without one zone. */
   private double vcpusForLoad() {
-    double busyMs =
-        reads().stream().mapToDouble(op -> op.totalRate() * shardsAskedBy(op) * queryMs(op)).sum()
-            + copies()
-                * writesPerSecond()
-                * INDEXING_MS
-                * Math.max(1, DerivedCopy.rowBytes(data) / 1e3);
+    return vcpusForReads() + copies() * vcpusForWrites();
+  }
+
+  private double vcpusForReads() {
+    return vcpusFor(
+        reads().stream().mapToDouble(op -> op.totalRate() * shardsAskedBy(op) * queryMs(op)).sum());
+  }
+
+  /** Returns the vCPUs for one copy of each shard. */
+  private double vcpusForWrites() {
+    return vcpusFor(
+        writesPerSecond() * INDEXING_MS * Math.max(1, DerivedCopy.rowBytes(data) / 1e3));
+  }
+
+  /** The nodes are at most half busy without one zone. */
+  private static double vcpusFor(double busyMs) {
     return busyMs / 1e3 / NodeTime.MEASURED_UTILIZATION * ZONES / (ZONES - 1);
   }
 
@@ -180,8 +211,9 @@ record SearchIndexDesign(
   }
 
   private int nodeVcpus() {
+    double ofOneNode = Math.max(vcpus() / USUAL_NODES, vcpusForLoad() / shards() / copies());
     int size = 2;
-    while (size < LARGEST_NODE_VCPUS && vcpus() > USUAL_NODES * size) {
+    while (size < LARGEST_NODE_VCPUS && ofOneNode > size) {
       size *= 2;
     }
     return size;
@@ -218,11 +250,7 @@ record SearchIndexDesign(
             .formatted(Formatting.spanOfMillis(LAG_MS)),
         isWhole()
             ? "Create the index, and keep a source or snapshots from which you can rebuild it."
-            : ("Create the index, and feed it from an outbox or the"
-                    + " change stream of `%s`, with the row's version as"
-                    + " the external version. Do not write to both from a"
-                    + " request.")
-                .formatted(data.id()),
+            : feeding(),
         engine.assumed()
             + describeContents()
             + (DataSize.of(data).gigabytes() == 0
@@ -231,6 +259,19 @@ record SearchIndexDesign(
             + (reads().stream().allMatch(op -> op.durationMs() != null)
                 ? ""
                 : " A search is assumed to take 5 ms of CPU on each shard; run a load test."));
+  }
+
+  private String feeding() {
+    return ("Create the index, and feed it every change of `%s`, including deletes "
+                + "and expiry, from an outbox. As the external version, use a sequence "
+                + "number that the transaction draws after it has written the row. Set "
+                + "`index.gc_deletes` above the longest redelivery. Do not write to both "
+                + "from a request.")
+            .formatted(data.id())
+        + (routing().isEmpty()
+            ? ""
+            : " When %s changes, first delete the old document."
+                .formatted(Formatting.names(routing())));
   }
 
   private String describeContents() {

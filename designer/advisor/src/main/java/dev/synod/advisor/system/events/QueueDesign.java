@@ -66,7 +66,7 @@ record QueueDesign(EventStream stream, ComponentProduct broker, Sites sites) {
         replays.stream().map(Operation::id).toList(),
         Math.ceil(delivery.quantileMillis(0.99)),
         calls,
-        capacities(),
+        Stream.concat(limitsOfOneMessage(), capacities().stream()).toList(),
         new Component.Hosting(
             home,
             broker.availability(),
@@ -189,10 +189,44 @@ record QueueDesign(EventStream stream, ComponentProduct broker, Sites sites) {
         / batch;
   }
 
+  private double handlerSeconds() {
+    return Objects.requireNonNullElse(stream.measuredProcessingMs(), TopicSizing.COMMITTING_MS)
+        / 1e3;
+  }
+
+  /** If only a whole queue has an order, each concurrent handler needs a queue of its own. */
+  private double queuesPerConsumer() {
+    return isOrdered()
+            && !stream.isTotallyOrdered()
+            && broker.limit(Limited.ORDERED_QUEUES).isPresent()
+        ? Math.max(
+            1, Math.ceil(TopicSizing.MIN_HEADROOM * stream.eventsPerSecond() * handlerSeconds()))
+        : 1;
+  }
+
+  private Stream<Component.Capacity> limitsOfOneMessage() {
+    return Stream.of(
+            broker.capacity(
+                Limited.VALUE_BYTES,
+                stream.largestEventBytes(),
+                "bytes in a message",
+                "to send a reference to an object"),
+            broker.capacity(
+                Limited.HANDLER_SECONDS,
+                handlerSeconds(),
+                "seconds for one message",
+                "smaller tasks"),
+            broker.capacity(
+                Limited.RETENTION_SECONDS,
+                Objects.requireNonNullElse(stream.givenRetention(), 0.0),
+                "seconds of retention",
+                "a shorter `expiresAfter`, or Kafka"))
+        .flatMap(Optional::stream);
+  }
+
   private List<Component.Capacity> capacities() {
     double events = stream.eventsPerSecond();
-    double handlerSeconds =
-        Objects.requireNonNullElse(stream.measuredProcessingMs(), TopicSizing.COMMITTING_MS) / 1e3;
+    double handlerSeconds = handlerSeconds();
     double ofKey =
         !isOrdered()
             ? 0
@@ -204,11 +238,6 @@ record QueueDesign(EventStream stream, ComponentProduct broker, Sites sites) {
     String larger = "a higher quota or a larger cluster, or Kafka in `engines.have`";
     String finer = "a finer `order` or `events.key`";
     return Stream.of(
-            broker.capacity(
-                Limited.VALUE_BYTES,
-                stream.largestEventBytes(),
-                "bytes in a message",
-                "to send a reference to an object"),
             broker.capacity(Limited.REQUESTS, queues() * events, "messages/s", larger),
             broker.capacity(Limited.MEGABYTES, queues() * megabytesPerSecond(), "MB/s", larger),
             broker.capacity(
@@ -231,10 +260,10 @@ record QueueDesign(EventStream stream, ComponentProduct broker, Sites sites) {
             broker.capacity(
                 Limited.IN_FLIGHT, events * handlerSeconds, "messages in flight", "several queues"),
             broker.capacity(
-                Limited.HANDLER_SECONDS,
-                handlerSeconds,
-                "seconds for one message",
-                "smaller tasks"))
+                Limited.ORDERED_QUEUES,
+                queues() * queuesPerConsumer(),
+                "queues",
+                "`order: none` on the consumer, or Kafka in `engines.have`"))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -251,23 +280,36 @@ record QueueDesign(EventStream stream, ComponentProduct broker, Sites sites) {
             .formatted(
                 broker.name(),
                 sites.home(),
-                Formatting.count((long) queues(), "queue"),
+                Formatting.count(queues() * queuesPerConsumer(), "queue"),
                 Formatting.names(stream.groups()),
                 stream.isLog() ? "" : ", with the events of `%s`".formatted(stream.id())),
         Formatting.amount(stream.eventsPerSecond()) + " messages/s",
         "Delivery is at least once, %s.".formatted(order),
-        "Create a replicated queue with a dead-letter queue for each consumer. Wait for the"
-            + " broker's confirmation of each message, acknowledge it after the work, and skip"
-            + " duplicates."
+        "Create a replicated queue with a dead-letter queue for each consumer. "
+            + "Wait for the broker's confirmation of each message, and treat a message "
+            + "that reaches no queue as a failure. Record the ID of a message in the "
+            + "transaction of its work, skip known IDs, and then acknowledge."
             + (stream.isLog()
                 ? ""
                 : " Add an outbox or enable a change stream, and publish from there, not from the"
                     + " request.")
-            + (isOrdered() ? " For the order, use %s.".formatted(broker.order()) : "")
+            + (isOrdered() ? orderSetup() : "")
             + (stream.givenRetention() == null
                 ? ""
                 : " Set the retention to %s."
                     .formatted(Formatting.duration(stream.givenRetention()))),
         broker.assumed());
+  }
+
+  private String orderSetup() {
+    return (" For the order, publish each key from one process, and use %s.%s Retry "
+            + "in the handler instead of requeuing; later messages overtake a dead "
+            + "letter.")
+        .formatted(
+            broker.order(),
+            queuesPerConsumer() == 1
+                ? ""
+                : " Publish to a fanout exchange, with a consistent-hash exchange in front "
+                    + "of the queues of each consumer.");
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.synod.design.architecture.Cause;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Component.Kind;
+import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
 import dev.synod.design.architecture.ReadCache;
 import dev.synod.design.requirements.Shards;
@@ -221,7 +222,7 @@ class DerivedCopiesTest {
 
   @Large
   @ParameterizedTest
-  @ValueSource(strings = {"PostgreSQL", "Cassandra", "DynamoDB"})
+  @ValueSource(strings = {"PostgreSQL", "DynamoDB"})
   void aCountGetsASummaryTableOnlyIfItMayBeStale(String engine) throws Exception {
     Design stale = design(engine, parcels("kind: aggregate, key: sender, staleness: 2s"));
     Design fresh = design(engine, parcels("kind: aggregate, key: sender"));
@@ -278,5 +279,58 @@ class DerivedCopiesTest {
                 + "    columns: [{name: sender, hottest: 90%}]");
 
     assertThat(openPaths(design)).containsExactly("parcels-totals-by-sender.throughput");
+  }
+
+  @Large
+  @Test
+  void aSummaryTableWithoutTransactionsIsUndecidedUntilItsAdviceIsFollowed() throws Exception {
+    String counted = parcels("kind: aggregate, key: sender, staleness: 2s");
+
+    assertThat(openPaths(design("Cassandra", counted))).containsExactly("parcels.find");
+    assertThat(design("Cassandra", counted + "    engine: PostgreSQL").unmet()).isEmpty();
+  }
+
+  @Large
+  @Test
+  void aCacheRelievesAPopularTotal() throws Exception {
+    String cached = likes("50k", "readCache: {hitRate: 90%}");
+
+    assertThat(design("DynamoDB, ElastiCache", cached).unmet()).isEmpty();
+  }
+
+  @Large
+  @ParameterizedTest
+  @ValueSource(strings = {"", "engine: Cassandra"})
+  void aTotalThatOverloadsItsReplicasIsNamedAsTheCause(String engine) throws Exception {
+    assertThat(design("Cassandra", likes("300k", engine)).unmet().getFirst().explanation())
+        .contains("hottest key")
+        .doesNotContain("primary", "allow stale reads");
+  }
+
+  @Large
+  @Test
+  void aReplicaSetGetsNoMoreMembersThanItsEngineAllows() throws Exception {
+    assertThat(design("MongoDB", likes("900k", "engine: MongoDB")).unmet()).isEmpty();
+    assertThat(design("MongoDB", likes("9M", "engine: MongoDB")).deployments())
+        .filteredOn(each -> each.configuration().equals("a replica set"))
+        .allSatisfy(each ->
+            assertThat(each.machines().stream().mapToInt(Deployment.Machines::count).sum())
+                .isLessThanOrEqualTo(50));
+  }
+
+  private static String likes(String rate, String more) {
+    return """
+    dataClasses:
+      - id: likes
+        key: id
+        storageGb: 200
+        columns: [{name: photo, hottest: 90%%}]
+        ops:
+          - {id: add, kind: insert, sizeBytes: 200, rate: 100}
+          - {id: get, kind: read, rate: 100}
+          - {id: count, kind: aggregate, key: photo, rate: %s, staleness: 5s}
+        %s
+    """
+        .formatted(rate, more);
   }
 }

@@ -3,6 +3,7 @@ package dev.synod.cli.hunt;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Progress;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.driver.report.Report;
 import dev.synod.driver.runner.Build;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
@@ -30,11 +31,13 @@ final class Watch implements Build.Observer {
   private final Budget budget;
   private final Interrupt interrupt;
   private final Progress progress;
+  private final Terminal terminal;
   private Instant nextLine;
   private boolean stopping;
 
   Watch(EntryReader reader, Budget budget, Terminal terminal, Interrupt interrupt) {
     this.reader = reader;
+    this.terminal = terminal;
     this.budget = budget;
     this.interrupt = interrupt;
     progress = new Progress(terminal, System::nanoTime);
@@ -43,7 +46,7 @@ final class Watch implements Build.Observer {
 
   @Override
   public Optional<Duration> look(boolean testing) throws IOException {
-    entries.addAll(reader.next());
+    reader.next().forEach(this::add);
     Instant now = Instant.now();
     if (interrupt.requested() || now.isAfter(budget.stop())) {
       return Optional.of(stop());
@@ -53,6 +56,16 @@ final class Watch implements Build.Observer {
       progress.showTime(testing ? summary(entries) : "building", budget.total().toSeconds());
     }
     return Optional.empty();
+  }
+
+  private void add(Entry entry) {
+    entries.add(entry);
+    if (entry instanceof Entry.Tried && !terminal.hasListener()) {
+      for (String finding : Report.newFindings(all(Entry.Tried.class))) {
+        progress.clear();
+        terminal.error(finding);
+      }
+    }
   }
 
   /** Notes that the running JVMs are being stopped, and returns their time to clean up. */
@@ -73,7 +86,7 @@ final class Watch implements Build.Observer {
   /** Removes the progress when a process has ended, and returns all entries. */
   List<Entry> end() throws IOException {
     progress.clear();
-    reader.next().stream().filter(each -> !stopping || outlastsAStop(each)).forEach(entries::add);
+    reader.next().stream().filter(each -> !stopping || outlastsAStop(each)).forEach(this::add);
     stopping = false;
     return List.copyOf(entries);
   }

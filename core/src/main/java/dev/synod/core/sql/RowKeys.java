@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ public record RowKeys(List<Key> keys) {
    */
   public record Key(String table, String column, Set<String> values) {}
 
+  private static final Pattern DECIMAL = Pattern.compile("-?\\d+\\.\\d*");
   private static final List<String> OPERATORS = List.of("+", "-", "*", "/", "|", "%");
 
   /**
@@ -79,15 +81,16 @@ public record RowKeys(List<Key> keys) {
 
   /** Drivers write one value in several ways, and many collations ignore case and padding. */
   public static String plain(String literal) {
+    int open = literal.indexOf('\'');
+    int close = literal.lastIndexOf('\'');
     String text =
-        literal
-            .replaceFirst("(?s)^[^']*'(.*)'[^']*$", "$1")
+        (open < close ? literal.substring(open + 1, close) : literal)
             .stripTrailing()
             .toLowerCase(Locale.ROOT);
     return switch (text) {
       case "true" -> "1";
       case "false" -> "0";
-      default -> text.matches("-?\\d+\\.\\d*") ? text.replaceFirst("\\.?0*$", "") : text;
+      default -> DECIMAL.matcher(text).matches() ? text.replaceFirst("\\.?0*$", "") : text;
     };
   }
 
@@ -96,7 +99,7 @@ public record RowKeys(List<Key> keys) {
   }
 
   /** Resolves the qualifier of a column, which is a table or its alias. */
-  private static String tableOf(String qualifier, Tokens tokens, List<Integer> tables) {
+  public static String tableOf(String qualifier, Tokens tokens, List<Integer> tables) {
     return tables.stream()
         .filter(at -> tokens.name(at + (tokens.is(at + 1, "as") ? 2 : 1)).equals(qualifier))
         .map(tokens::name)

@@ -14,8 +14,13 @@ import dev.synod.junit.search.PlannedDecider;
 import dev.synod.junit.search.Probe;
 import dev.synod.junit.search.RandomDecider;
 import dev.synod.junit.serial.Compared;
+import dev.synod.junit.serial.Deviation;
+import dev.synod.junit.serial.EarlierDoubts;
+import dev.synod.junit.serial.Evidence;
 import dev.synod.junit.serial.Operations;
 import dev.synod.junit.serial.SerialCheck;
+import dev.synod.junit.serial.Symptom;
+import dev.synod.junit.serial.Violation;
 import dev.synod.junit.sharing.RequestThreads;
 import dev.synod.junit.sharing.Suspects;
 import dev.synod.junit.sweep.OneTimeWrites;
@@ -84,6 +89,8 @@ final class SeedSearch {
   /** Whether the result is known, so that the remaining runs only explain it. */
   private boolean concluding;
 
+  private boolean toleratesDeadlocks;
+
   /**
    * Creates a search.
    *
@@ -108,7 +115,32 @@ final class SeedSearch {
 
   /** Tries the seeds from 1 to this one, and then the systematic searches. */
   PassReport tryUpTo(int seeds) {
-    return conduct(() -> trySeeds(seeds));
+    try {
+      return conduct(() -> trySeeds(seeds));
+    } catch (AssertionError failure) {
+      if (timeIsUp != null
+          && failure.getCause() instanceof Violation found
+          && found.evidence().deviation().symptom() == Symptom.DEADLOCK) {
+        searchPastDeadlock(seeds, found.evidence());
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Searches again and tolerates deadlocks, because one order of two requests can deadlock while
+   * another loses an update. The deadline does not apply, because the result would not show a cut.
+   */
+  private void searchPastDeadlock(int seeds, Evidence deadlock) {
+    toleratesDeadlocks = true;
+    try {
+      trySeeds(seeds);
+    } catch (AssertionError other) {
+      other.addSuppressed(new EarlierDoubts(List.of(deadlock)));
+      throw other;
+    } catch (IllegalStateException unsimulated) {
+      // The deadlock remains the result.
+    }
   }
 
   /** Runs one seed, and writes its trace into a file. */
@@ -155,7 +187,12 @@ final class SeedSearch {
     OrderSearch orders = new OrderSearch(this::passing, this::untried, this::beyondRunLimit);
     for (long seed = 1; seed <= seeds; seed++) {
       long number = seed;
-      SeedRun run = seed == 1 && first.failure() != null ? first : run(seed, random(seed), null);
+      // Two equal runs have already shown that the seed repeats.
+      boolean repeated = timeIsUp != null && scope.needsWarmUp() && cold.isLike(warm);
+      SeedRun run =
+          seed == 1 && (first.failure() != null || repeated)
+              ? first
+              : run(seed, random(seed), null);
       if (run.failure() != null) {
         requireSame(seed, seed == 1 ? first : run, run);
         throw explain(seed, run, () -> random(number));
@@ -340,7 +377,10 @@ final class SeedSearch {
   private SeedRun run(long seed, Decider decider, @Nullable Trace trace) {
     Operations operations = serial.operations();
     SeedRun run = execute(seed, decider, operations, trace);
-    return run.failure() == null ? run.with(serial.judge(valuesOf(seed), operations)) : run;
+    Deviation found = run.failure() == null ? serial.judge(valuesOf(seed), operations) : null;
+    return found == null || (toleratesDeadlocks && found.symptom() == Symptom.DEADLOCK)
+        ? run
+        : run.with(found);
   }
 
   /** Tries a candidate for a shorter failure, unless the time is up. */

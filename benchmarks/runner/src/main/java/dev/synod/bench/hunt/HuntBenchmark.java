@@ -12,10 +12,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class HuntBenchmark {
 
-  private static final double GOAL_SECONDS = 300;
+  private static final double GOAL_SECONDS = 145;
 
   private HuntBenchmark() {}
 
@@ -119,12 +121,28 @@ public final class HuntBenchmark {
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())
               .start();
+      printFirstFinding(process, server.program().process(), database, log);
       if (process.onExit().join().exitValue() != 0) {
         throw new IllegalStateException("the test failed; see " + log);
       }
       return new Usage(
           Usage.ofEndedChildren(ProcessHandle.current()) - jvm,
           Usage.ofTree(server.program().process()) - database);
+    }
+  }
+
+  /** Prints the CPU time from the start of the JVM until a finding appears beside the log. */
+  private static void printFirstFinding(
+      Process jvm, ProcessHandle server, double serverBefore, Path log) throws IOException {
+    EntryReader reader = new EntryReader(Objects.requireNonNull(log.getParent()));
+    while (jvm.isAlive()) {
+      if (!new Tally(reader.next()).alarms(Alarm.Certainty.FINDING).isEmpty()) {
+        print(
+            "first finding",
+            new Usage(Usage.ofTree(jvm.toHandle()), Usage.ofTree(server) - serverBefore));
+        return;
+      }
+      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
     }
   }
 

@@ -188,7 +188,8 @@ public final class TopicTrace {
     boolean feeds =
         design.componentsOf(topic.dataClass()).stream()
             .anyMatch(each -> each.kind() == Component.Kind.FEED);
-    return "Make each consumer%s skip the events that it has already processed; see kafka/README.md."
+    return ("Make each consumer%s skip the events that it has already processed;"
+            + " see kafka/README.md.")
         .formatted(feeds ? " except that of a feed" : "");
   }
 }

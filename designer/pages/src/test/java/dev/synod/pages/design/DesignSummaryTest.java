@@ -157,12 +157,12 @@ class DesignSummaryTest {
   }
 
   @Test
-  void thereAreNeverMoreThanFiveSteps() {
+  void eachConflictHasItsStep() {
     List<Conflict> conflicts =
         IntStream.rangeClosed(1, 7).mapToObj(number -> conflict("class-" + number)).toList();
     DesignSummary summary = DesignSummary.of(infeasible(conflicts));
 
-    assertThat(summary.nextSteps()).hasSize(5).endsWith("Resolve the other 3 conflicts.");
+    assertThat(summary.nextSteps()).hasSize(7).last().asString().contains("`class-7`");
     assertThat(summary.answer())
         .isEqualTo(
             "Infeasible: the requirements for `class-1`, `class-2`, `class-3`, `class-4`,"

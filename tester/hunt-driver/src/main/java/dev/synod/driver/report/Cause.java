@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 record Cause(List<String> ids, List<Sighting> sightings, @Nullable String acceptance) {
 
   private static final Comparator<Sighting> MOST_TELLING_FIRST =
-      Comparator.comparing((Sighting each) -> each.alarm().symptom())
+      Comparator.comparingInt((Sighting each) -> each.alarm().conditions().size())
+          .thenComparing(each -> each.alarm().symptom())
           .thenComparing(each -> each.alarm().anomaly() == null)
           .thenComparing(Sighting::isPair)
           .thenComparingInt(each -> each.trial().instances())
@@ -175,7 +176,10 @@ record Cause(List<String> ids, List<Sighting> sightings, @Nullable String accept
 
   /** Whether a unique key could have prevented it, because it inserts a row too many. */
   boolean hasDuplicateRow() {
-    return check() != Check.REFUSAL
+    return !example().isLostUpdate()
+        && alarm().changes().stream()
+            .noneMatch(each -> each.column().isEmpty() && each.observed().equals(Difference.ABSENT))
+        && check() != Check.REFUSAL
         && check() != Check.CRASH
         && symptom() == Alarm.Symptom.ROWS
         && alarm().changes().stream()

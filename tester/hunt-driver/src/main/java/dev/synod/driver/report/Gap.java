@@ -113,10 +113,8 @@ record Gap(Kind kind, String reason, List<String> subjects) {
     if (result.unfinished() > 0) {
       return List.of();
     }
-    Set<Set<String>> paired = new HashSet<>();
-    result.all(Entry.Planned.class).stream()
-        .flatMap(each -> each.trials().stream())
-        .forEach(each -> paired.add(Set.copyOf(each.operations())));
+    Set<Set<String>> paired = new HashSet<>(result.plannedPairs());
+    result.all(Entry.Unshared.class).forEach(each -> paired.add(Set.copyOf(each.operations())));
     List<Entry.Wrote> writers = result.all(Entry.Wrote.class);
     List<Trial> missing = new ArrayList<>();
     for (Entry.Wrote one : writers) {

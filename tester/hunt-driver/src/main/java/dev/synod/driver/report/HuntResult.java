@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * All that is known when the build of a hunt has ended.
@@ -90,6 +91,14 @@ public record HuntResult(
       }
     }
     return pending;
+  }
+
+  /** Returns the operations of each planned trial. */
+  Set<Set<String>> plannedPairs() {
+    return all(Entry.Planned.class).stream()
+        .flatMap(each -> each.trials().stream())
+        .map(each -> Set.copyOf(each.operations()))
+        .collect(Collectors.toSet());
   }
 
   /** The declared operations, each once, although several contexts may declare it. */

@@ -28,9 +28,15 @@ import java.util.stream.Stream;
  * @param onlySetUp the test classes that use the database without calling an operation
  * @param generated the endpoints that only generated requests have reached
  * @param strayWrites the frames that wrote outside all recorded calls, each with a table
+ * @param writing the operations that have a call which succeeds and writes, whether or not it was
+ *     tried
  */
 record Reach(
-    List<Item> items, List<String> onlySetUp, List<String> generated, List<String> strayWrites) {
+    List<Item> items,
+    List<String> onlySetUp,
+    List<String> generated,
+    List<String> strayWrites,
+    Set<String> writing) {
 
   static final String STRAY_WRITES = "Not tried, because this code wrote outside any recorded call";
 
@@ -115,7 +121,10 @@ record Reach(
             .sorted()
             .toList(),
         items.stream().filter(facts::restsOnGeneratedRequests).map(Item::name).toList(),
-        strayWrites(result));
+        strayWrites(result),
+        operations.keySet().stream()
+            .filter(name -> facts.callsOf(name).stream().anyMatch(call -> call.use() == Use.WROTE))
+            .collect(Collectors.toSet()));
   }
 
   /** A scheduler runs jobs during any test, and the reach already says whether each was tried. */
@@ -145,6 +154,13 @@ record Reach(
 
   long reached(Kind kind) {
     return of(kind).stream().filter(Item::isReached).count();
+  }
+
+  /** Counts the operations for which the hunt has a call, including those without a trial. */
+  long withCall(Kind kind) {
+    return of(kind).stream()
+        .filter(each -> each.isReached() || writing.contains(each.name()))
+        .count();
   }
 
   long count(State state) {
@@ -220,7 +236,12 @@ record Reach(
       if (total > 0 && plain && !parts.isEmpty()) {
         services = " Also tried " + Formatting.count(total, noun(kind)) + ".";
       } else if (total > 0) {
-        parts.add((plain ? "" : reached + " of ") + Formatting.count(total, noun(kind)));
+        String untried =
+            withCall(kind) == reached
+                ? ""
+                : " (with a %s: %d; tried: %d)"
+                    .formatted(kind == Kind.ENDPOINT ? "request" : "call", withCall(kind), reached);
+        parts.add((plain ? "" : reached + " of ") + Formatting.count(total, noun(kind)) + untried);
       }
     }
 
@@ -260,7 +281,8 @@ record Reach(
     private static final String LOGIN =
         "it looks like a login or logout, and no test shows that it writes";
     private static final String WITHOUT_REQUEST =
-        "only by direct calls of its controller, which bypass filters and request validation";
+        "only by direct calls of its controller or service, which bypass filters and request"
+            + " validation";
 
     private final HuntResult result;
     private final Map<String, List<Entry.Called>> calls;
@@ -373,8 +395,11 @@ record Reach(
       if (!item.needsTest()) {
         return item;
       }
-      if (kind == Kind.LISTENER) {
+      if (kind == Kind.LISTENER && !throughPublishers(item).equals(item)) {
         return throughPublishers(item);
+      }
+      if (result.entries().contains(new Entry.NoWrite(name)) && !UPDATE.matcher(name).matches()) {
+        return new Item(kind, name, State.READ_ONLY, "it succeeds, and its code has no write");
       }
       String ofTests = item.state() == State.NOT_CALLED ? "" : ", and " + item.reason();
       return result.all(Entry.NotGenerated.class).stream()

@@ -10,6 +10,7 @@ import dev.synod.findings.Finding.Level;
 import dev.synod.findings.Rule;
 import dev.synod.findings.Sarif;
 import dev.synod.findings.Sarif.Notification;
+import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Alarm.Certainty;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
@@ -25,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -78,6 +80,29 @@ public record Report(
         Gap.of(result),
         warnings(result, accepted),
         List.of());
+  }
+
+  /**
+   * Returns a line for each finding that the latest of some trials has added to the earlier ones.
+   */
+  public static List<String> newFindings(List<Entry.Tried> tried) {
+    List<Alarm> latest = new ArrayList<>(tried.getLast().alarms());
+    tried.subList(0, tried.size() - 1).forEach(earlier -> latest.removeAll(earlier.alarms()));
+    return latest.isEmpty()
+        ? List.of()
+        : Causes.of(tried).stream()
+            .filter(cause -> cause.certainty() == Certainty.FINDING)
+            .filter(cause ->
+                Cause.leading(cause.sightings()).stream()
+                    .allMatch(each -> latest.contains(each.alarm())))
+            .map(cause ->
+                "Found in %s%s: %s"
+                    .formatted(
+                        cause.example().trial().title(),
+                        cause.place().map(place -> " (" + place + ")").orElse(""),
+                        cause.message())
+                    .replace("\n", "\\n"))
+            .toList();
   }
 
   private static List<String> warnings(HuntResult result, Acceptances accepted) {
@@ -289,7 +314,7 @@ public record Report(
 
   /** Returns the conditions that production may not meet, which even a short report shows. */
   List<String> reservations(Cause finding) {
-    List<String> conditions = new ArrayList<>();
+    List<String> conditions = new ArrayList<>(finding.alarm().conditions());
     if (finding.restsOnGeneratedRequests()
         && result.all(Entry.InventedResponse.class).stream()
             .anyMatch(each -> finding.example().operations().contains(each.operation()))) {
@@ -310,6 +335,23 @@ public record Report(
 
   /** What the simulations did not check, each once and the most frequent first. */
   List<String> caveats() {
+    Set<Set<String>> planned = result.plannedPairs();
+    List<String> unshared =
+        result.all(Entry.Unshared.class).stream()
+            .map(Entry.Unshared::operations)
+            .filter(pair -> !planned.contains(Set.copyOf(pair)))
+            .map(pair -> String.join(" with ", pair))
+            .distinct()
+            .sorted()
+            .toList();
+    List<String> all = new ArrayList<>(caveatsOfTrials());
+    if (!unshared.isEmpty()) {
+      all.add("the pairs whose calls shared a table, but no row: " + String.join("; ", unshared));
+    }
+    return all;
+  }
+
+  private List<String> caveatsOfTrials() {
     return tried().stream()
         .flatMap(each -> each.caveats().stream().distinct())
         .collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()))
@@ -366,7 +408,15 @@ public record Report(
     if (!replaced && failed * 2 > tests.size() && reach.unreached().size() > reached) {
       return Optional.of("most tests failed, and most operations were not reached");
     }
-    return result.isAborted() ? Optional.of(result.whyCutShort()) : Optional.empty();
+    if (result.isAborted()) {
+      return Optional.of(result.whyCutShort());
+    }
+    int planned =
+        tried().size() + result.pending().size() + result.all(Entry.NotTried.class).size();
+    return tried().size() * 10 < planned
+        ? Optional.of(
+            "the hunt reached too little: less than a tenth of its %d trials".formatted(planned))
+        : Optional.empty();
   }
 
   boolean isComplete() {
@@ -400,6 +450,12 @@ public record Report(
     counts.put("Accepted", accepted().size());
     counts.put("Not reached", reach.unreached().size());
     gaps.forEach(gap -> counts.merge(gap.kind().heading(), gap.subjects().size(), Integer::sum));
+    counts.put(
+        "Suspicions not tried",
+        (int)
+            verifications().stream()
+                .filter(each -> each.status() == Verification.Status.NOT_TRIED)
+                .count());
     return "Made %s with %s."
             .formatted(Formatting.count(tried().size(), "trial"), Formatting.count(runs(), "run"))
         + verdict()

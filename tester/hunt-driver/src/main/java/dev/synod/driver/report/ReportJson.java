@@ -69,6 +69,7 @@ public final class ReportJson {
     for (Operation.Kind kind : Operation.Kind.values()) {
       node.putObject(Wording.key(kind) + "s")
           .put("reached", reach.reached(kind))
+          .put("withCall", reach.withCall(kind))
           .put("total", reach.of(kind).size());
     }
     node.set(

@@ -31,7 +31,12 @@ final class ShortTrace {
     String format = "%s %-" + threads + "s │ %-" + texts + "s │ %s";
     List<String> lines = new ArrayList<>();
     for (Step step : steps) {
-      String text = withoutMiddle(step.text().replaceAll("\\s+", " "), texts);
+      String whole =
+          (step.text().length() > texts ? step.brief() : step.text()).replaceAll("\\s+", " ");
+      // The brief form of a step of the anomaly has nothing left to cut, unless a value is long.
+      boolean essential =
+          step.marked() && (!step.brief().equals(step.text()) || !step.updates().isEmpty());
+      String text = withoutMiddle(whole, essential ? 2 * WIDTH : texts);
       lines.add(
           format
               .formatted(step.marked() ? "✗" : " ", step.thread(), text, step.place())

@@ -1,5 +1,6 @@
 package dev.synod.driver.report;
 
+import dev.synod.junit.diagnosis.Account;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
@@ -31,6 +32,11 @@ record Sighting(Trial trial, Alarm alarm) {
   /** The names of the operations, each once, in an order that does not depend on the tests. */
   List<String> operations() {
     return trial.operations().stream().distinct().sorted().toList();
+  }
+
+  boolean isLostUpdate() {
+    Alarm.Anomaly anomaly = alarm.anomaly();
+    return anomaly != null && new Account.Cause(anomaly.title(), "", "").isLostUpdate();
   }
 
   boolean isPair() {

@@ -91,7 +91,15 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
     }
     return hasLine(seen.alarm())
         ? mayBeTestedBy(trial)
-        : isTestedBy(trial) && !seen.isPair() && hasTable(seen.alarm());
+        : isTestedBy(trial) && !seen.isPair() && (hasTable(seen.alarm()) || overwritesTable(seen));
+  }
+
+  /** Only a line or the overwritten table tells which of several suspicions causes a finding. */
+  boolean isToldApart(Sighting seen, List<SuspectedOperation> others) {
+    return hasLine(seen.alarm())
+        || others.stream()
+            .filter(other -> other.explains(seen))
+            .allMatch(other -> overwritesTable(seen) && !other.overwritesTable(seen));
   }
 
   /** One kind of trial shows both lost and repeated effects, which are different faults. */
@@ -124,6 +132,16 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
         .filter(each ->
             fault != (each.column().isEmpty() ? Fault.LOST_UPDATE : Fault.CHECK_THEN_INSERT))
         .anyMatch(each -> tables.contains(stemOf(each.subject())));
+  }
+
+  /** Two requests that store one value, such as a sold seat, leave no difference in that table. */
+  private boolean overwritesTable(Sighting seen) {
+    List<String> tables = occurrence.tables().stream().map(SuspectedOperation::stemOf).toList();
+    return fault == Fault.LOST_UPDATE
+        && seen.alarm().steps().stream()
+            .filter(Alarm.Step::marked)
+            .map(Alarm.Step::updates)
+            .anyMatch(table -> !table.isEmpty() && tables.contains(stemOf(table)));
   }
 
   /** Returns the same text for an entity such as OrderLine and its table shop.order_lines. */

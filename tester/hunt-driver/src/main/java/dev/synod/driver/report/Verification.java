@@ -51,20 +51,19 @@ record Verification(
             .filter(each -> fits.test(each.trial()))
             .mapToLong(Entry.Tried::runs)
             .sum();
-    // Without a line, a finding does not tell which of several suspicions is its cause.
-    Predicate<Sighting> unambiguous =
-        seen ->
-            report.result().suspicions().all().stream()
-                .filter(other -> !other.equals(suspicion))
-                .flatMap(other -> operationsOf(other, report))
-                .noneMatch(other -> other.explains(seen));
+
+    List<SuspectedOperation> others =
+        report.result().suspicions().all().stream()
+            .filter(other -> !other.equals(suspicion))
+            .flatMap(other -> operationsOf(other, report))
+            .toList();
     List<String> confirming =
         idsOf(
             report,
             seen ->
                 operations.stream()
                     .filter(each -> each.explains(seen))
-                    .anyMatch(each -> each.hasLine(seen.alarm()) || unambiguous.test(seen)));
+                    .anyMatch(each -> each.isToldApart(seen, others)));
     if (!confirming.isEmpty()) {
       return new Verification(suspicion, Status.CONFIRMED, confirming, runs, "");
     }

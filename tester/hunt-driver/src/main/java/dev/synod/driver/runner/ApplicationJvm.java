@@ -19,9 +19,9 @@ record ApplicationJvm(Application application, List<Path> libraries) {
   /** These would restart the application, or start the user's containers with their volumes. */
   private static final String DEVELOPMENT_TOOLS = "spring-boot-(devtools|docker-compose)";
 
-  /** Whether the application can have servlet endpoints and a SQL database. */
+  /** Whether the application can have a SQL database. */
   boolean isHuntable() {
-    return has("spring-webmvc") && has("spring-jdbc");
+    return has("spring-jdbc");
   }
 
   private boolean has(String artifact) {
@@ -52,7 +52,7 @@ record ApplicationJvm(Application application, List<Path> libraries) {
     List<String> arguments = new ArrayList<>(TestJvm.options(run));
     arguments.add("-Dsynod.hunt.deadline=" + deadline.toEpochMilli());
     arguments.add("-Dsynod.hunt.ownH2=" + has("h2"));
-    arguments.add("-XX:+UseTransparentHugePages");
+
     arguments.add("-Xms512m");
     arguments.add("-cp");
     arguments.add(

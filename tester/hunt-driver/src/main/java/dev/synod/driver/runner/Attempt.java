@@ -23,6 +23,14 @@ record Attempt(End end, Exchange.Events events, BuildOutput output) {
     return mayBeRepeated() && (output.has(Symptom.OLD_JDK) || output.has(Symptom.NEW_JDK));
   }
 
+  /** A plugin can demand a JDK, and the sources can use the library of a newer one. */
+  boolean mayNeedAnotherJdk() {
+    return mayBeRepeated()
+        && events.started()
+        && !events.testing()
+        && !output.has(Symptom.DEPENDENCIES);
+  }
+
   private boolean mayBeRepeated() {
     return end == End.FAILED && !output.ranTests();
   }

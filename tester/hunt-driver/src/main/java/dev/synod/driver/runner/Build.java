@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +112,12 @@ public final class Build {
       }
     }
     return new BuildResult(
-        tool.name(), run.tests(), Objects.requireNonNull(best), sources.changed(), springTests);
+        tool.name(),
+        run.tests(),
+        Objects.requireNonNull(best),
+        sources.changed(),
+        springTests,
+        missingJdk());
   }
 
   /** Returns the selected applications, except those that are known to offer nothing to a hunt. */
@@ -174,11 +180,26 @@ public final class Build {
 
   private Attempt attemptOnEachJdk(
       List<String> launcher, List<String> springTests, Observer observer) throws IOException {
-    List<Path> jdks = Jdks.inOrder(environment);
+    List<Path> jdks = Jdks.inOrder(environment, release());
     Attempt attempt = attempt(launcher, jdks.getFirst(), springTests, observer);
-    return jdks.size() > 1 && attempt.needsAnotherJdk()
-        ? attempt(launcher, jdks.getLast(), springTests, observer)
-        : attempt;
+    for (Path jdk : jdks.subList(1, jdks.size())) {
+      boolean ofUser = jdk.equals(Jdks.inOrder(environment, OptionalInt.empty()).getFirst());
+      if (attempt.needsAnotherJdk() || (ofUser && attempt.mayNeedAnotherJdk())) {
+        Attempt next = attempt(launcher, jdk, springTests, observer);
+        attempt = attempt.needsAnotherJdk() || !next.mayNeedAnotherJdk() ? next : attempt;
+      }
+    }
+    return attempt;
+  }
+
+  private OptionalInt release() throws IOException {
+    return Jdks.releaseOf(List.of(project(), root()));
+  }
+
+  /** Returns the project's release if no JDK has that version. */
+  private OptionalInt missingJdk() throws IOException {
+    int nearest = Jdks.versionOf(Jdks.inOrder(environment, release()).getFirst());
+    return release().stream().filter(each -> each < nearest).findFirst();
   }
 
   /** Applications log tokens and passwords, so only the user may read the file. */

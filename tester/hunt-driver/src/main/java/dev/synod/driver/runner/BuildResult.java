@@ -3,6 +3,7 @@ package dev.synod.driver.runner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** How a build has ended. Failed tests do not fail it. */
 public final class BuildResult {
@@ -12,13 +13,16 @@ public final class BuildResult {
   private final Attempt attempt;
   private final List<Path> changedSources;
   private final List<String> springTests;
+  private final OptionalInt missingJdk;
 
   BuildResult(
       String tool,
       TestSelection tests,
       Attempt attempt,
       List<Path> changedSources,
-      List<String> springTests) {
+      List<String> springTests,
+      OptionalInt missingJdk) {
+    this.missingJdk = missingJdk;
     this.tool = tool;
     this.tests = tests;
     this.attempt = attempt;
@@ -52,6 +56,17 @@ public final class BuildResult {
       return Optional.empty();
     }
     Problem problem = attempt.output().failure(tool);
+    if (missingJdk.isPresent()
+        && (attempt.output().has(Symptom.COMPILATION) || attempt.output().has(Symptom.NEW_JDK))) {
+      return Optional.of(
+          new Problem(
+              problem.cause(),
+              problem.quotation(),
+              ("The project is for Java %d, but Synod found only newer JDKs, on which Lombok and"
+                   + " other processors can fail. If it compiles elsewhere, install that JDK, and"
+                   + " set JAVA_HOME to its directory.")
+                  .formatted(missingJdk.getAsInt())));
+    }
     return Optional.of(
         attempt.events().started() || !problem.quotation().isEmpty()
             ? problem
@@ -102,7 +117,7 @@ public final class BuildResult {
     return tests.patterns().isEmpty()
         ? problem(
             "the build runs no tests",
-            "Without tests, a hunt needs a @SpringBootApplication with Spring MVC and a SQL"
+            "Without tests, a hunt needs a @SpringBootApplication with a SQL"
                 + " database. Otherwise, add a @SpringBootTest that calls the services.")
         : problem(
             "no test class that the build runs matches " + String.join(",", tests.patterns()),

@@ -18,11 +18,17 @@ public final class TestJvm {
 
   /**
    * The options that only save CPU time. The optimizing compiler would cost more than it saves in a
-   * few minutes, but without it the JVM would also shrink its code cache. No collector is selected,
-   * because a JVM does not start if the project has selected another.
+   * few minutes, but without it the JVM would also shrink its code cache. The serial collector is
+   * only made the default, because a JVM does not start if the project has selected another.
    */
   public static final List<String> TUNING =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:ReservedCodeCacheSize=240m",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+NeverActAsServerClassMachine",
+          "-XX:MetaspaceSize=256m",
+          "-XX:+UseTransparentHugePages");
 
   private static final String AGENT = "dev.synod.agent.Agent";
 
@@ -61,7 +67,7 @@ public final class TestJvm {
     List<String> options = new ArrayList<>(TUNING);
     options.add("-javaagent:" + locationOf(AGENT) + (ofAgent.isEmpty() ? "" : "=" + ofAgent));
     // The project may be set up for an older JDK, with an older Mockito and Hibernate.
-    options.add("-XX:+IgnoreUnrecognizedVMOptions");
+
     options.add("-XX:+EnableDynamicAgentLoading");
     options.add("-Dnet.bytebuddy.experimental=true");
     return options;

@@ -100,7 +100,7 @@ class ReachTest {
             Reached 1 of 2 write endpoints.
               Not reached, because it rejects or fails each call of the tests:
                 POST /wallets/{id}/deposit
-              Reached, but only by direct calls of its controller, which bypass filters and request validation:
+              Reached, but only by direct calls of its controller or service, which bypass filters and request validation:
                 PUT /wallets/{id}
             """)
         .contains("No findings");

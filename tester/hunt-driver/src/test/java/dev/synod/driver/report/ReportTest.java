@@ -330,7 +330,7 @@ class ReportTest {
         new Entry.NotRun("bank.FeesTest", "The database cannot be cloned."));
 
     assertThat(details())
-        .startsWith("Reached 1 of 3 write endpoints.")
+        .startsWith("Reached 1 of 3 write endpoints (with a request: 2; tried: 1).")
         .contains("it changed nothing", "unless one that was not run does")
         .contains("1 test class not run: The database cannot be cloned.")
         .contains("first see the test classes that were not run")
@@ -434,7 +434,7 @@ class ReportTest {
     assertThat(details())
         .startsWith(
             """
-            Reached 1 of 7 write endpoints and 0 of 1 job. Also tried 1 service method.
+            Reached 1 of 7 write endpoints (with a request: 4; tried: 1) and 0 of 1 job. Also tried 1 service method.
               Not reached, because no test calls it:
                 POST /a
                 Fees.run
@@ -458,7 +458,8 @@ class ReportTest {
                 + " recorded: 1.\n");
     assertThat(outcome()).isEqualTo(Outcome.NO_VIOLATION_FOUND);
     assertThat(strictOutcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(json().at("/reach/endpoints").toString()).isEqualTo("{\"reached\":1,\"total\":7}");
+    assertThat(json().at("/reach/endpoints").toString())
+        .isEqualTo("{\"reached\":1,\"withCall\":4,\"total\":7}");
   }
 
   @Test
@@ -579,6 +580,89 @@ class ReportTest {
     add(new Entry.Migrated(1, List.of("H2 rejects a part of V2__key.sql.")));
 
     assertThat(details()).containsIgnoringWhitespaces("The trials add the keys", "V2__key.sql");
+  }
+
+  private static Alarm lostUpdateWith(Alarm.Step step, String... conditions) {
+    return new Alarm(
+        Alarm.Certainty.FINDING,
+        Alarm.Symptom.ROWS,
+        "",
+        "",
+        List.of(BALANCE),
+        step.text(),
+        Entries.LOST_UPDATE,
+        List.of(),
+        null,
+        List.of(step),
+        false,
+        List.of(),
+        List.of(conditions));
+  }
+
+  @Test
+  void theOverwrittenTableTellsTwoSuspicionsApart() throws Exception {
+    addWithdrawal(lostUpdateWith(new Alarm.Step("A", "update", "", true, "update", "seats")));
+    suspect(Fault.LOST_UPDATE, WITHDRAW, "Seat");
+    Suspicion seat = suspicions.all().getFirst();
+    suspect(Fault.LOST_UPDATE, WITHDRAW, "Wallet");
+    suspicions = new Suspicions(List.of(seat, suspicions.all().getFirst()), List.of());
+
+    assertThat(json().at("/suspicions").findValuesAsString("status"))
+        .containsExactly("confirmed", "not-reproduced");
+  }
+
+  @Test
+  void aFindingKeepsItsContestedColumnAndItsConditions() throws Exception {
+    String brief = "update wallet set balance=70, … where id=1";
+    String whole = brief.replace("set ", "set " + "created='2020-01-01', ".repeat(9));
+    addWithdrawal(
+        lostUpdateWith(
+            new Alarm.Step("A", whole, "", true, brief, "wallet"), "Synod set a limit."));
+
+    assertThat(screen()).contains(brief, "Synod set a limit.");
+  }
+
+  @Test
+  void noUniqueKeyIsSuggestedForALostUpdate() throws Exception {
+    Alarm.Change extra = new Alarm.Change("payment", "id=2", "", "amount=30", "absent");
+    addWithdrawal(finding(extra, Entries.LOST_UPDATE, null));
+    add(new Entry.TriedOn(new Entry.Schema("H2", true, false, List.of())));
+
+    assertThat(screen()).contains("Lost update").doesNotContain("unique key");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, NO_VIOLATION_FOUND", "10, UNKNOWN"})
+  void lessThanATenthOfTheTrialsIsTooLittle(int untried, Outcome expected) throws Exception {
+    addWithdrawal();
+    add(endpoints(DEPOSIT), called(DEPOSIT, Use.WROTE));
+    add(new Entry.Planned(Collections.nCopies(untried, race(DEPOSIT, DEPOSIT))));
+    suspect(Fault.LOST_UPDATE, DEPOSIT, "Wallet");
+
+    assertThat(outcome()).isEqualTo(expected);
+    assertThat(screen()).contains("(with a request: 2; tried: 1)");
+    assertThat(screen().lines().toList().getLast())
+        .contains("Trials not made: " + untried, "Suspicions not tried: 1");
+  }
+
+  @Test
+  void anEndpointThatOnlyCalculatesIsNoUnreachedWriter() throws Exception {
+    addWithdrawal();
+    add(endpoints(DEPOSIT), new Entry.NoWrite(DEPOSIT));
+
+    assertThat(details()).contains("1 of 1 write endpoint", "its code has no write");
+  }
+
+  @Test
+  void aFindingIsAnnouncedOnce() {
+    Entry.Tried first = tried(race(WITHDRAW, WITHDRAW), lostUpdate(at("withdraw", 18)));
+    Entry.Tried again = tried(race(WITHDRAW, WITHDRAW), lostUpdate(at("withdraw", 18)));
+
+    assertThat(Report.newFindings(List.of(first)))
+        .singleElement()
+        .asString()
+        .contains("Wallets.java:18", "Lost update");
+    assertThat(Report.newFindings(List.of(first, again))).isEmpty();
   }
 
   @Test

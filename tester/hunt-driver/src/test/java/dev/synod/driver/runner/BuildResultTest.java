@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,17 @@ class BuildResultTest {
   private static final Exchange.Events BUILT = new Exchange.Events(true, false, List.of());
 
   @TempDir private Path folder;
+  private OptionalInt missingJdk = OptionalInt.empty();
+
+  @Test
+  void aCompileErrorOnANewerJdkAsksForTheJdkOfTheProject() throws IOException {
+    missingJdk = OptionalInt.of(17);
+    String log = "[ERROR] COMPILATION ERROR :\n[ERROR] /a/X.java:[1,11] cannot find symbol";
+
+    assertThat(obstacle(Attempt.End.FAILED, BUILT, log))
+        .contains("cannot find symbol", "for Java 17", "set JAVA_HOME")
+        .doesNotContain("Correct the error");
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -107,7 +119,7 @@ class BuildResultTest {
     BuildOutput output = BuildOutput.read(Files.writeString(folder.resolve("log"), log), 0);
     TestSelection selection = new TestSelection(List.of(tests));
     return new BuildResult(
-            "Maven", selection, new Attempt(end, events, output), List.of(), List.of())
+            "Maven", selection, new Attempt(end, events, output), List.of(), List.of(), missingJdk)
         .obstacle()
         .map(Problem::message)
         .orElse("");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,15 +80,37 @@ class BuildToolTest {
     assertThat(tool.launchers(scratch, Map.of()).getFirst()).endsWith(wrapper.toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "pom.xml, <java.version> 21 </java.version>",
+    "pom.xml, <!-- <release>17</release> --><maven.compiler.release>21",
+    "build.gradle, sourceCompatibility = JavaVersion.VERSION_21",
+    "build.gradle.kts, languageVersion = JavaLanguageVersion.of(21)"
+  })
+  void theReleaseIsReadFromTheBuildFileOfTheParent(String file, String text) throws IOException {
+    write(file, text);
+
+    assertThat(Jdks.releaseOf(List.of(folder.resolve("module"), folder))).hasValue(21);
+  }
+
+  @Test
+  void anInstalledJdkOfTheReleaseComesFirst() throws IOException {
+    write("bin/javac", "");
+    write("release", "JAVA_VERSION=\"18.0.2\"");
+
+    assertThat(Jdks.inOrder(Map.of("JAVA_HOME_18_X64", folder.toString()), OptionalInt.of(18)))
+        .containsExactly(folder, Jdks.own());
+  }
+
   @Test
   void theUsersJdkComesFirstUnlessItIsTooOld() throws IOException {
     write("bin/javac", "");
     Map<String, String> environment = Map.of("SYNOD_USER_JAVA_HOME", folder.toString());
 
     write("release", "JAVA_VERSION=\"17.0.15\"");
-    assertThat(Jdks.inOrder(environment)).containsExactly(folder, Jdks.own());
+    assertThat(Jdks.inOrder(environment, OptionalInt.empty())).containsExactly(folder, Jdks.own());
     write("release", "JAVA_VERSION=\"11.0.2\"");
-    assertThat(Jdks.inOrder(environment)).containsExactly(Jdks.own());
+    assertThat(Jdks.inOrder(environment, OptionalInt.empty())).containsExactly(Jdks.own());
   }
 
   @ParameterizedTest

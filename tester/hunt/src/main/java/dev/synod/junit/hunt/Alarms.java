@@ -24,6 +24,17 @@ final class Alarms {
   private static final int MOST_CHANGES = 20;
   private static final int MOST_PLACES = 6;
 
+  private static final String TWO_RUNS =
+      "two instances that start the job do more than one run does";
+  private static final Account.Cause REPEATED_JOB =
+      new Account.Cause(
+          "job runs on every instance",
+          TWO_RUNS + ".",
+          "Claim each piece of work in the transaction that does it, with a "
+              + "conditional UPDATE whose row count you check, or with a unique key for "
+              + "the period. Alternatively, run each occurrence once, with the starter's "
+              + "@Recurring.");
+
   private final Script script;
   private final SchemaGaps gaps;
   private final Redaction redaction;
@@ -40,7 +51,8 @@ final class Alarms {
     Deviation deviation = evidence.deviation();
     Symptom symptom = deviation.symptom();
     Account account = evidence.account();
-    Account.Cause cause = account.cause();
+    boolean repeatsJob = script.isOneOccurrence() && symptom == Symptom.REPEATED_REQUEST;
+    Account.Cause cause = repeatsJob ? REPEATED_JOB : account.cause();
     String doubt = script.doubt().isEmpty() ? gaps.doubt(evidence).orElse("") : script.doubt();
     Alarm.Certainty certainty =
         switch (symptom.severity()) {
@@ -51,7 +63,7 @@ final class Alarms {
     return new Alarm(
         certainty,
         symptom(deviation),
-        sentence(symptom.summary()),
+        sentence(repeatsJob ? TWO_RUNS : symptom.summary()),
         redaction.text(deviation.isViolation() ? doubt : symptom.doubt()),
         deviation.differences().stream().flatMap(this::changes).limit(MOST_CHANGES).toList(),
         account.table(redaction::text),
@@ -63,10 +75,17 @@ final class Alarms {
         deviation.isViolation() ? test() : null,
         account.rows().stream()
             .map(row ->
-                new Alarm.Step(row.thread(), redaction.text(row.text()), row.place(), row.marked()))
+                new Alarm.Step(
+                    row.thread(),
+                    redaction.text(row.text()),
+                    row.place(),
+                    row.marked(),
+                    redaction.text(row.brief()),
+                    row.updates()))
             .toList(),
         deviation.isViolation() && script.doubt().isEmpty() && !doubt.isEmpty(),
-        origins(account));
+        origins(account),
+        conditions());
   }
 
   /**
@@ -87,7 +106,19 @@ final class Alarms {
         redaction.text(String.valueOf(race.getMessage())) + "\n",
         null,
         List.of(),
-        test());
+        test(),
+        List.of(),
+        false,
+        List.of(),
+        conditions());
+  }
+
+  private List<String> conditions() {
+    return script.sources().stream()
+        .flatMap(each -> each.conditions().stream())
+        .distinct()
+        .map(redaction::text)
+        .toList();
   }
 
   private Alarm.Test test() {

@@ -42,6 +42,7 @@ final class Campaign {
           .filter(name -> !name.isEmpty())
           .toList();
   private final Redaction redaction = new Redaction();
+  private final TestFailures failures = new TestFailures();
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Set<Entry> stated = ConcurrentHashMap.newKeySet();
 
@@ -117,6 +118,11 @@ final class Campaign {
 
   void addLogs(Set<String> tables) {
     logTables.addAll(tables);
+  }
+
+  /** Returns one line about why a test has failed. */
+  String causeOf(Throwable failure) {
+    return redaction.cause(failures.original(failure));
   }
 
   Redaction redaction() {

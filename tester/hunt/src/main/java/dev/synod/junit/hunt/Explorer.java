@@ -4,6 +4,7 @@ import dev.synod.junit.Caveat;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Script;
@@ -88,9 +89,7 @@ final class Explorer {
    * @param pending the other candidates
    */
   Optional<Candidate> make(Candidate candidate, List<Candidate> pending) {
-    if (candidate.omission().isPresent()) {
-      return giveUp(candidate, candidate.omission().get());
-    }
+
     List<Candidate> next =
         pending.stream().filter(each -> each.priority() == candidate.priority()).toList();
     return make(candidate, next, true);
@@ -277,12 +276,25 @@ final class Explorer {
           "whether a client that a test has started queues data of generated requests, and later"
               + " sends it to a server on this machine");
     }
-    if (script.trial().tests().size() > 1) {
+    boolean moved = hasMovedCall(script);
+    if (moved || script.trial().tests().size() > 1) {
       caveats.add(
-          "whether two calls from different tests used the same rows; to be sure, make both in one"
-              + " test");
+          "whether two calls from different tests or rows used the same rows; to be sure, make both"
+              + " for one row in one test");
+    }
+    if (script.sources().stream().allMatch(each -> each.call() instanceof JobCall)
+        && script.trial().instances() > 1
+        && !script.isOneOccurrence()) {
+      caveats.add(
+          "whether the second run of a job that works in batches repeats work of the first");
     }
     return caveats;
+  }
+
+  private static boolean hasMovedCall(Script script) {
+    return script.premises().stream()
+        .flatMap(List::stream)
+        .anyMatch(call -> script.sources().stream().noneMatch(each -> each.call().equals(call)));
   }
 
   private Alarm.Test test(Script script, Stage stage) {

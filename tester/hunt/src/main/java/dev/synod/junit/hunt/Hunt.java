@@ -119,8 +119,14 @@ public final class Hunt {
 
   /** Adds a generated request that is to meet itself in a further state, such as at a limit. */
   public void addRepetition(Recorded recorded) {
-    campaign.redaction().learn(recorded);
-    planner.addRepetition(recorded);
+    addRace(recorded, recorded);
+  }
+
+  /** Adds two generated calls of one operation that compete for a row. */
+  public void addRace(Recorded one, Recorded other) {
+    campaign.redaction().learn(one);
+    campaign.redaction().learn(other);
+    planner.addRace(one, other);
   }
 
   /** Adds a fact that contains no text of the application's data. */
@@ -195,8 +201,7 @@ public final class Hunt {
   /** Adds the result of a test, also of one whose context did not start. */
   public static void testEnded(String test, @Nullable Throwable failure) {
     Campaign campaign = campaign();
-    campaign.add(
-        new Entry.TestEnded(test, failure == null ? null : campaign.redaction().cause(failure)));
+    campaign.add(new Entry.TestEnded(test, failure == null ? null : campaign.causeOf(failure)));
   }
 
   /**
@@ -289,6 +294,7 @@ public final class Hunt {
       planner.add(next);
     }
     List<Candidate> fresh = planner.take();
+    planner.unshared().forEach(pair -> add(new Entry.Unshared(pair)));
     if (application.obstacle().isEmpty() && !described) {
       described = true;
       describeSchema();

@@ -61,7 +61,6 @@ final class Premises {
     }
     Stream<Script> others =
         next.stream()
-            .filter(each -> each.omission().isEmpty())
             .flatMap(each -> each.recordedArrangements().stream().takeWhile(one -> !hold(one)))
             .filter(each -> each.host().before().equals(script.host().before()))
             .filter(each -> each.trial().instances() == script.trial().instances());

@@ -275,6 +275,7 @@ final class HuntedContext {
   void rest() {
     OrdinaryTests.end(first().workers());
     Optional.ofNullable(tests).ifPresent(Journal::rest);
+    Optional.ofNullable(trials).ifPresent(Journal::rest);
   }
 
   /** The context is about to close. */

@@ -79,6 +79,11 @@ public final class Isolation implements AutoCloseable {
     return scope.takeBlocked();
   }
 
+  /** Returns what this scope has refused to the calling thread. */
+  public List<String> blockedInCallingThread() {
+    return scope.blockedInCallingThread();
+  }
+
   /** Returns what a trial in this scope has left unchecked. */
   public List<String> takeCaveats() {
     List<String> caveats = new ArrayList<>();

@@ -16,9 +16,13 @@ public final class Mocks {
 
   private Mocks() {}
 
-  /** Whether an object is a mock. A spy is not, because it runs the code of the application. */
+  /**
+   * Whether an object is a mock or a stub. A spy is not, because it runs the code of the
+   * application.
+   */
   public static boolean isMock(Object object) {
-    return details(object).filter(mock -> !(Boolean) Members.get(mock, "isSpy")).isPresent();
+    return object instanceof BeanStub.Stubbed
+        || details(object).filter(mock -> !(Boolean) Members.get(mock, "isSpy")).isPresent();
   }
 
   /** Returns the object that holds the stubs and recorded invocations of a mock or spy. */

@@ -113,6 +113,24 @@ public final class SimulatedApplication {
     }
   }
 
+  /**
+   * Takes the tests' clones away from a thread that does not end.
+   *
+   * @throws Obstacle.Met if its transaction cannot be rolled back
+   */
+  public void disconnect(Thread thread) {
+    hunt.listeners.addFirst(statement -> {
+      if (Thread.currentThread().equals(thread)) {
+        throw new IllegalStateException("Synod has abandoned this call");
+      }
+    });
+    try {
+      hunt.tests().disconnect(thread);
+    } catch (SQLException failure) {
+      throw Obstacle.of(failure).met(failure);
+    }
+  }
+
   boolean isStaged() {
     return staged;
   }

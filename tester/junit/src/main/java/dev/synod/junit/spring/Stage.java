@@ -77,7 +77,11 @@ public final class Stage {
       } finally {
         // A database without a clone must not keep the rows of a trial.
         stage.load(shared);
-        stage.journal.rest();
+        if (shared.isEmpty()) {
+          stage.journal.closePools();
+        } else {
+          stage.journal.rest();
+        }
       }
     }
   }

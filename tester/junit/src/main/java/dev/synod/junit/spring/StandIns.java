@@ -50,10 +50,24 @@ public final class StandIns implements InstanceHook {
     Application application = Application.of(context);
     for (InstanceHook hook : application.hooks()) {
       if (hook instanceof StandIns own && !own.mocks(application).isEmpty()) {
-        return MockCalls.record(own.mocks(application));
+        return record(own.mocks(application));
       }
     }
     return List::of;
+  }
+
+  /** Only an application without tests has stubs, so a context never has mocks beside them. */
+  private static Supplier<List<MethodCall>> record(List<Object> mocks) {
+    List<Supplier<List<MethodCall>>> ofStubs =
+        mocks.stream()
+            .filter(BeanStub.Stubbed.class::isInstance)
+            .map(each -> ((BeanStub.Stubbed) each).synodStub())
+            .distinct()
+            .map(BeanStub::record)
+            .toList();
+    return ofStubs.isEmpty()
+        ? MockCalls.record(mocks)
+        : () -> ofStubs.stream().flatMap(each -> each.get().stream()).toList();
   }
 
   @Override
@@ -68,10 +82,13 @@ public final class StandIns implements InstanceHook {
       // All instances share the mocks of the first.
       if (instances.getFirst().context().equals(context)) {
         for (Object mock : mocks(application)) {
-          MockCalls.intercept(
-              threads,
-              mock,
-              (method, arguments, stubs) -> callMock(context, method, arguments, stubs));
+          MockCalls.Interceptor steps =
+              (method, arguments, stubs) -> callMock(context, method, arguments, stubs);
+          if (mock instanceof BeanStub.Stubbed stubbed) {
+            stubbed.synodStub().intercept(threads, steps);
+          } else {
+            MockCalls.intercept(threads, mock, steps);
+          }
         }
       }
       if (hunted) {

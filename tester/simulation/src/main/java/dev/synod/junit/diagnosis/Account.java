@@ -59,9 +59,20 @@ public record Account(List<Row> rows, @Nullable Cause cause, List<Line> lines) {
     }
   }
 
-  /** A row of the table. One without a thread spans all columns. */
+  /**
+   * A row of the table. One without a thread spans all columns.
+   *
+   * @param brief the text with only the condition and the contested columns of a statement
+   * @param updates the table of an update, or else empty
+   */
   @Internal
-  public record Row(String thread, String text, String place, boolean marked) {}
+  public record Row(
+      String thread, String text, String place, boolean marked, String brief, String updates) {
+    /** Creates a row that has no shorter form. */
+    public Row(String thread, String text, String place, boolean marked) {
+      this(thread, text, place, marked, text, "");
+    }
+  }
 
   /** Copies the lists. */
   public Account {

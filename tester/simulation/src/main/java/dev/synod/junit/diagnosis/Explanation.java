@@ -37,6 +37,7 @@ public final class Explanation {
   private final List<Access> accesses;
   private final Optional<Diagnosis> diagnosis;
   private final List<Integer> marked;
+  private final List<Difference> differences;
 
   /** Whether the last event is the exception that failed the run. */
   private final boolean threw;
@@ -44,6 +45,7 @@ public final class Explanation {
   private Explanation(
       List<Trace.Line> lines, boolean threw, Optional<Race> race, List<Difference> differences) {
     this.threw = threw;
+    this.differences = differences;
     this.lines = lines;
     this.accesses = Access.of(lines);
     this.diagnosis =
@@ -393,11 +395,16 @@ public final class Explanation {
         rows.add(new Row("", Trace.duration(Duration.ofNanos(gap)) + " later", "", false));
       }
       previous = line.nanos();
-      String text =
+      rows.add(
           line.event() instanceof Event.Statement statement
-              ? statements.of(statement)
-              : line.event().text();
-      rows.add(new Row(line.thread(), text, line.place(), marked.contains(at)));
+              ? new Row(
+                  line.thread(),
+                  statements.of(statement),
+                  line.place(),
+                  marked.contains(at),
+                  statements.brief(statement, differences),
+                  StatementText.updatedTable(statement))
+              : new Row(line.thread(), line.event().text(), line.place(), marked.contains(at)));
     }
     return rows;
   }

@@ -2,6 +2,7 @@ package dev.synod.junit.diagnosis;
 
 import dev.synod.core.sql.RowKeys;
 import dev.synod.core.sql.SqlShape;
+import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Result;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Shortens statements for a table. An ORM reads and writes every column of an entity, which hides
@@ -24,6 +26,10 @@ final class StatementText {
   private static final Pattern ALIAS = Pattern.compile("\\b[a-z]+\\d+_\\d+\\b");
   private static final Pattern QUOTED_OR_SPACE = Pattern.compile("('[^']*+')|\\s++");
   private static final Pattern SELECT_LIST = Pattern.compile("(?i)^select [\\w., \"`]+? from ");
+
+  private static final Pattern CONDITION =
+      Pattern.compile("(?is)(?:'[^']*+'|[^'\\s]++|\\s(?!where\\s))*+\\swhere\\s+(.*)");
+  private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
   private final Set<String> changed = new HashSet<>();
 
@@ -74,6 +80,63 @@ final class StatementText {
     return withoutAlias(wide ? shortUpdate(sql, shapes.getFirst()) : sql)
         + " → "
         + statement.result().text();
+  }
+
+  static String updatedTable(Event.Statement statement) {
+    return statement.shapes().stream()
+        .filter(shape -> shape.verb() == SqlShape.Verb.UPDATE)
+        .map(SqlShape::table)
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Returns only the table, the condition and the contested columns of an update, or of the first
+   * row of a query. A column is contested if it differs from the serial order, or else if it
+   * changes and holds no time.
+   */
+  String brief(Event.Statement statement, List<Difference> differences) {
+    Matcher condition = CONDITION.matcher(statement.sql());
+    if (statement.shapes().size() != 1 || !condition.matches()) {
+      return of(statement);
+    }
+    SqlShape shape = statement.shapes().getFirst();
+    List<Map.Entry<String, String>> values = new ArrayList<>(shape.assignments().entrySet());
+    if (!shape.writes()
+        && statement.result() instanceof Result.Rows rows
+        && !rows.first().isEmpty()
+        && rows.first().getFirst().size() == rows.columns().size()) {
+      for (int at = 0; at < rows.columns().size(); at++) {
+        values.add(
+            Map.entry(SqlShape.name(rows.columns().get(at)), rows.first().getFirst().get(at)));
+      }
+    }
+    List<String> differing =
+        differences.stream()
+            .filter(each -> each.kind() == Difference.Kind.CHANGED)
+            .flatMap(each -> each.columns().stream())
+            .map(each -> SqlShape.name(each.name()))
+            .toList();
+    values.removeIf(each -> !changed.contains(each.getKey()));
+    boolean differs = values.stream().map(Map.Entry::getKey).anyMatch(differing::contains);
+    values.removeIf(each ->
+        differs ? !differing.contains(each.getKey()) : TIME.matcher(each.getValue()).find());
+    if (values.isEmpty()) {
+      return of(statement);
+    }
+    String columns = values.stream().map(Object::toString).collect(Collectors.joining(", "));
+    String where = condition.group(1).replaceAll("^" + ALIAS.pattern() + "\\.", "");
+    return shape.writes()
+        ? "update %s set %s where %s → %s"
+            .formatted(
+                shape.table(),
+                columns + (values.size() < shape.assignments().size() ? ", …" : ""),
+                where,
+                statement.result().text())
+        : "select … from %s where %s → %s".formatted(shape.table(), where, columns)
+            + (statement.result() instanceof Result.Rows rows && rows.count() > 1
+                ? " (first of " + rows.count() + " rows)"
+                : "");
   }
 
   /** Hibernate gives the table an alias such as a1_0 even if there is only one. */

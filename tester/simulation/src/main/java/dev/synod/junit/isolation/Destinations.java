@@ -75,8 +75,11 @@ public final class Destinations {
   }
 
   static boolean isDisposableDatabase(String url) {
-    return TRANSIENT.matcher(url).lookingAt()
-        || DISPOSABLE_URLS.contains(url)
+    // The guard asks before each statement.
+    if (!DISPOSABLE_URLS.contains(url) && TRANSIENT.matcher(url).lookingAt()) {
+      DISPOSABLE_URLS.add(url);
+    }
+    return DISPOSABLE_URLS.contains(url)
         || serversOf(url).stream().anyMatch(Destinations::isDisposableServer);
   }
 

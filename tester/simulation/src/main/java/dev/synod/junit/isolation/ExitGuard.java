@@ -200,6 +200,7 @@ final class ExitGuard implements IsolationHooks.Guard {
             .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
             .orElse("");
     Scope.OPEN.forEach(scope -> scope.blocked.add(action + place));
+    Scope.OPEN.forEach(scope -> scope.blockedInThread.get().add(action + place));
     throw failure.apply("Synod isolates the application, and has refused " + action + place);
   }
 

@@ -5,6 +5,7 @@ import dev.synod.core.api.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -20,6 +21,7 @@ public final class Scope implements AutoCloseable {
 
   final Thread opener = Thread.currentThread();
   final Set<String> blocked = new CopyOnWriteArraySet<>();
+  final ThreadLocal<Set<String>> blockedInThread = ThreadLocal.withInitial(LinkedHashSet::new);
   volatile boolean redirectedFiles;
 
   private Scope() {}
@@ -57,6 +59,11 @@ public final class Scope implements AutoCloseable {
     List<String> taken = new ArrayList<>(blocked);
     blocked.removeAll(taken);
     return taken;
+  }
+
+  /** Returns what the calling thread was refused. */
+  public List<String> blockedInCallingThread() {
+    return List.copyOf(blockedInThread.get());
   }
 
   /** Returns whether a write has gone to a temporary copy of a file. */

@@ -36,7 +36,7 @@ final class Database {
 
   final Engine engine;
   final Catalog catalog;
-  final Overlaps overlaps;
+  Overlaps overlaps;
   final Markers markers;
   final Source controlSource;
   private final Source.Opened control;
@@ -58,7 +58,7 @@ final class Database {
 
   final Set<String> sortedTies = new TreeSet<>();
 
-  Database(Source source, Source.Opened control, Sandbox.Route route, Instant start)
+  Database(Source source, Source.Opened control, Sandbox.Route route, Instant start, boolean hunted)
       throws SQLException {
     this.controlSource = source;
     this.control = control;
@@ -69,7 +69,7 @@ final class Database {
       control.connection().setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     }
     this.markers = new Markers(new Control(control.connection()), route.cloned());
-    this.engine = engineOf(control.connection(), markers, route.login(), start);
+    this.engine = engineOf(control.connection(), markers, route.login(), start, hunted);
     this.catalog = new Catalog(new Control(control.connection()), route.login().product);
     this.overlaps = new Overlaps(catalog.product);
   }
@@ -188,6 +188,15 @@ final class Database {
     return reader.read(written);
   }
 
+  /** Prepares a further simulation, and returns false if the database must be opened anew. */
+  boolean resume() throws SQLException {
+    overlaps = new Overlaps(catalog.product);
+    if (reader != null) {
+      reader.forgetRows();
+    }
+    return engine.resume();
+  }
+
   void reset(Set<String> written) throws SQLException {
     engine.reset(written, sessions);
   }
@@ -211,11 +220,12 @@ final class Database {
     }
   }
 
-  private static Engine engineOf(Connection control, Markers markers, Login original, Instant start)
+  private static Engine engineOf(
+      Connection control, Markers markers, Login original, Instant start, boolean hunted)
       throws SQLException {
     Control queries = new Control(control);
     return switch (original.product) {
-      case POSTGRESQL -> new PostgresEngine(queries, markers);
+      case POSTGRESQL -> new PostgresEngine(queries, markers, hunted);
       case MYSQL -> new MysqlEngine(queries, markers, original.database.name(), start);
       case H2 -> new H2Engine(queries, markers);
     };

@@ -59,6 +59,9 @@ final class Databases implements AutoCloseable {
   /** That of the Spring test, if there is one, so that the runs see its set-up. */
   private Sandbox sandbox = own;
 
+  /** The member whose database may stay open for the next simulation. */
+  private @Nullable Member lasting;
+
   private @Nullable Thread shutdownHook;
   private volatile @Nullable Thread testThread;
 
@@ -198,6 +201,37 @@ final class Databases implements AutoCloseable {
         databases.containsKey(route.login().database)
             ? Set.of()
             : findTimes(route, prepared.isEmpty());
+    Database known = databases.get(route.login().database);
+    Member member =
+        known == null && sandbox.keepsOpen(route) ? resume(target, route) : connect(target, route);
+    members.put(target, member);
+    member.database().realTimes.addAll(realTimes);
+    member.database().ties.addAll(sandbox.ties());
+    IN_USE.put(target, this);
+    if (route.cloned() && known == null) {
+      watchOriginal(target, route.login());
+    }
+    if (route.cloned() && wrapper.sandbox() == null) {
+      watches.push(DirectUse.watchPool(target));
+      if (!scope.settings().instrumented() && !DirectUse.isVisible(target, route.login())) {
+        scope.caveat(
+            "whether the code bypasses run.jdbc and reaches the original database; the agent"
+                + " detects that");
+      }
+    }
+    return member;
+  }
+
+  private Member resume(DataSource target, Sandbox.Route route) throws SQLException {
+    IdleDatabase idle = IdleDatabase.resume(sandbox, target).orElse(null);
+    lasting =
+        idle == null
+            ? connect(target, route)
+            : new Member(target, idle.source(), register(route, idle.database()));
+    return lasting;
+  }
+
+  private Member connect(DataSource target, Sandbox.Route route) throws SQLException {
     Source source = new Source(route.source());
     Worker opener = new Worker();
     try {
@@ -209,23 +243,7 @@ final class Databases implements AutoCloseable {
       }
       Database database =
           known != null ? known : administers ? open(route, source, opened) : open(route, opener);
-      Member member = new Member(target, source, database);
-      members.put(target, member);
-      member.database().realTimes.addAll(realTimes);
-      member.database().ties.addAll(sandbox.ties());
-      IN_USE.put(target, this);
-      if (route.cloned() && known == null) {
-        watchOriginal(target, route.login());
-      }
-      if (route.cloned() && wrapper.sandbox() == null) {
-        watches.push(DirectUse.watchPool(target));
-        if (!scope.settings().instrumented() && !DirectUse.isVisible(target, route.login())) {
-          scope.caveat(
-              "whether the code bypasses run.jdbc and reaches the original database; the agent"
-                  + " detects that");
-        }
-      }
-      return member;
+      return new Member(target, source, database);
     } catch (SQLException | RuntimeException failure) {
       source.close();
       throw failure;
@@ -253,7 +271,9 @@ final class Databases implements AutoCloseable {
       throws SQLException {
     Database database;
     try {
-      database = new Database(source, opened, route, scope.settings().start().instant());
+      database =
+          new Database(
+              source, opened, route, scope.settings().start().instant(), sandbox.keepsOpen(route));
     } catch (SQLException | RuntimeException failure) {
       source.close(opened, true);
       throw failure;
@@ -269,6 +289,10 @@ final class Databases implements AutoCloseable {
       }
       throw failure;
     }
+    return register(route, database);
+  }
+
+  private Database register(Sandbox.Route route, Database database) {
     database.engine.caveats().forEach(scope::caveat);
     database.markers.caveats().forEach(scope::caveat);
     databases.put(route.login().database, database);
@@ -344,9 +368,21 @@ final class Databases implements AutoCloseable {
   public void close() {
     List<Session.Action> work = new ArrayList<>();
     runs.values().forEach(run -> work.add(run::end));
-    databases.values().forEach(database -> work.add(database::close));
-    databases.values().forEach(database -> work.add(database.controlSource::close));
-    members.values().forEach(member -> work.add(member.source()::close));
+    Member kept = lasting;
+    if (kept != null
+        && members.containsValue(kept)
+        && databases.size() == 1
+        && runs.isEmpty()
+        && kept.database().markers.isClean()) {
+      members.values().stream()
+          .filter(each -> !each.equals(kept))
+          .forEach(each -> work.add(() -> remove(each)));
+      work.add(new IdleDatabase(sandbox, kept.original(), kept.source(), kept.database())::keep);
+    } else {
+      databases.values().forEach(database -> work.add(database::close));
+      databases.values().forEach(database -> work.add(database.controlSource::close));
+      members.values().forEach(member -> work.add(member.source()::close));
+    }
     work.addAll(watches);
     work.add(own::close);
     try {

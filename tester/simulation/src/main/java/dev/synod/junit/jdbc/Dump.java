@@ -58,7 +58,22 @@ public final class Dump {
    * @param name in lower case and without its schema, as in {@link ObservedStatement}
    * @param rows the text of each value, in the order of the columns
    */
-  public record Table(String name, List<Column> columns, List<List<@Nullable String>> rows) {}
+  public record Table(String name, List<Column> columns, List<List<@Nullable String>> rows) {
+    /** Returns whether the table only stands in for a sequence. */
+    public boolean isCounter() {
+      return counterColumn(this) >= 0;
+    }
+
+    /** Returns the position of a column, or -1. */
+    public int indexOf(String column) {
+      for (int at = 0; at < columns.size(); at++) {
+        if (columns.get(at).name().equals(column)) {
+          return at;
+        }
+      }
+      return -1;
+    }
+  }
 
   /** A foreign key of one column. The names are as in {@link Table} and {@link Column}. */
   public record Reference(String column, String parent, String parentColumn) {}
@@ -88,6 +103,14 @@ public final class Dump {
     Layout.Column stored = shape.columns().get(table.columns().indexOf(column));
     return stored.unique()
         && shape.foreignKeys().stream().noneMatch(key -> key.columns().contains(stored.spelling()));
+  }
+
+  /** Returns the columns of one of these tables that are in a unique key. */
+  public List<String> uniqueColumns(Table table) {
+    return layout.tables().get(tables.indexOf(table)).columns().stream()
+        .filter(Layout.Column::unique)
+        .map(each -> each.described().name())
+        .toList();
   }
 
   /** Returns the foreign keys of one of these tables that have one column. */

@@ -144,6 +144,13 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /** Rolls back and closes the connections of a thread, so that its locks are released. */
+  public void disconnect(Thread thread) throws SQLException {
+    for (WatchedDatabase database : databases.values()) {
+      database.disconnect(thread);
+    }
+  }
+
   /** Whether each of the databases is a clone, as opposed to a disposable original. */
   public boolean hasOnlyClones(List<SimulatedDataSource> sources) throws SQLException {
     return databases(sources).stream().allMatch(WatchedDatabase::isCloned);
@@ -162,6 +169,11 @@ public final class Journal implements AutoCloseable {
   /** Returns a number that changes whenever a schema may have changed. */
   public int schemaVersion() {
     return databases.values().stream().mapToInt(WatchedDatabase::definitions).sum();
+  }
+
+  /** Closes the idle connections of the application's pools. */
+  public void closePools() {
+    databases.values().forEach(WatchedDatabase::closePool);
   }
 
   /** Closes the idle connections, of which a server admits only so many. */

@@ -26,7 +26,7 @@ final class Loading {
   /**
    * Loads what differs.
    *
-   * @param control is in auto-commit mode, and is closed afterwards
+   * @param control is in auto-commit mode, and is closed afterwards except on PostgreSQL
    * @param present what the database contains
    * @throws SQLException also if the database lacks a table of the dump, or has other columns
    */

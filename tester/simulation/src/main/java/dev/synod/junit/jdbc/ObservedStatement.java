@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -10,6 +11,14 @@ import java.util.Set;
  * @param sql as the application sent it
  * @param reads the tables that it may read or lock
  * @param writes the tables that it may change
+ * @param parameters the literals of each execution, of which a batch has several; a value without
+ *     an exact literal stays a question mark
  */
 @Internal
-public record ObservedStatement(String sql, Set<String> reads, Set<String> writes) {}
+public record ObservedStatement(
+    String sql, Set<String> reads, Set<String> writes, List<List<String>> parameters) {
+  /** Creates a statement without parameters. */
+  public ObservedStatement(String sql, Set<String> reads, Set<String> writes) {
+    this(sql, reads, writes, List.of());
+  }
+}

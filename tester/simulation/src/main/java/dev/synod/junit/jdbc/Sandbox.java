@@ -198,6 +198,11 @@ public final class Sandbox implements AutoCloseable {
     journal = kept;
   }
 
+  /** Returns whether a route leads to a database that stays open between the trials of a hunt. */
+  boolean keepsOpen(Route route) {
+    return journal != null && route.cloned() && route.login().product == Product.POSTGRESQL;
+  }
+
   /** Shows a new connection of a real thread to the journal, if there is one. */
   Connection watched(DataSource target, Connection connection) throws SQLException {
     Journal kept = journal;
@@ -421,6 +426,7 @@ public final class Sandbox implements AutoCloseable {
     lock.lock();
     try {
       refusal = "The simulated test has ended, and its database has been dropped.";
+      cleanUp.push(() -> IdleDatabase.closeIn(this));
       Databases.doAll(List.copyOf(cleanUp));
     } finally {
       cleanUp.clear();

@@ -131,6 +131,10 @@ final class TableReader {
     return all;
   }
 
+  void forgetRows() {
+    unwritten.clear();
+  }
+
   /** Adds the names that views, routines, triggers and cascades lead to. */
   private Set<String> reach(Set<String> written) {
     Set<String> names = new HashSet<>();

@@ -4,12 +4,14 @@ import dev.synod.junit.jdbc.driver.DriverCalls;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Source;
+import dev.synod.junit.jdbc.statement.Literals;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +49,17 @@ final class WatchedConnection {
     } finally {
       real.rollback(before);
       real.releaseSavepoint(before);
+    }
+  }
+
+  /** Rolls back and closes the connection if a thread has borrowed it. */
+  void takeFrom(Thread thread) throws SQLException {
+    if (thread.equals(borrower)) {
+      try (Connection connection = proxy()) {
+        if (!connection.isClosed() && !connection.getAutoCommit()) {
+          connection.rollback();
+        }
+      }
     }
   }
 
@@ -91,6 +104,8 @@ final class WatchedConnection {
   private Object watch(
       Statement statement, Class<?> type, Object connection, @Nullable String prepared) {
     List<String> batch = new ArrayList<>();
+    List<String> bound = new ArrayList<>();
+    List<List<String>> boundInBatch = new ArrayList<>();
     return DriverCalls.proxy(
         type,
         (proxy, method, values) -> {
@@ -101,22 +116,37 @@ final class WatchedConnection {
             return connection;
           } else if (name.equals("clearBatch")) {
             batch.clear();
+            boundInBatch.clear();
+          } else if (name.startsWith("set")
+              && method.getParameterCount() > 1
+              && values[0] instanceof Integer index) {
+            Object result = DriverCalls.invoke(statement, method, values);
+            bound.addAll(Collections.nCopies(Math.max(0, index - bound.size()), "?"));
+            bound.set(index - 1, Literals.exact(name.equals("setNull") ? null : values[1]));
+            return result;
           } else if (name.equals("addBatch")) {
-            Optional.ofNullable(text(method, values)).ifPresent(batch::add);
+            Optional.ofNullable(text(method, values))
+                .ifPresentOrElse(batch::add, () -> boundInBatch.add(List.copyOf(bound)));
           } else if (name.startsWith("execute")) {
             String given = text(method, values);
             String text = given == null ? prepared : given;
             List<String> texts = text == null ? List.copyOf(batch) : List.of(text);
             batch.removeIf(each -> text == null);
-            return execute(texts, () -> DriverCalls.invoke(statement, method, values));
+            List<List<String>> parameters =
+                boundInBatch.isEmpty() && !bound.isEmpty()
+                    ? List.of(List.copyOf(bound))
+                    : List.copyOf(boundInBatch);
+            boundInBatch.clear();
+            return execute(texts, parameters, () -> DriverCalls.invoke(statement, method, values));
           }
           return DriverCalls.invoke(statement, method, values);
         });
   }
 
-  private @Nullable Object execute(List<String> texts, Execution execution) throws SQLException {
+  private @Nullable Object execute(
+      List<String> texts, List<List<String>> parameters, Execution execution) throws SQLException {
     boolean autoCommit = real.getAutoCommit();
-    texts.forEach(text -> database.executes(this, text));
+    texts.forEach(text -> database.executes(this, text, parameters));
     try {
       return execution.run();
     } finally {

@@ -97,7 +97,13 @@ final class WatchedDatabase {
     return own;
   }
 
-  void executes(WatchedConnection connection, String text) {
+  void disconnect(Thread thread) throws SQLException {
+    for (WatchedConnection connection : open) {
+      connection.takeFrom(thread);
+    }
+  }
+
+  void executes(WatchedConnection connection, String text, List<List<String>> parameters) {
     Meaning meaning = meanings.get(text);
     if (meaning == null) {
       meaning = interpret(connection, text);
@@ -110,7 +116,10 @@ final class WatchedDatabase {
     if (meaning.touched().contains(SCHEMA)) {
       forgetSchema();
     }
-    meaning.observed().ifPresent(listener);
+    meaning
+        .observed()
+        .map(known -> new ObservedStatement(known.sql(), known.reads(), known.writes(), parameters))
+        .ifPresent(listener);
   }
 
   private void forgetSchema() {
@@ -276,7 +285,10 @@ final class WatchedDatabase {
       Loading.load(side(), present, wanted);
     } finally {
       changed.add(ALL);
-      rest();
+      // On the other engines, a load changes the settings of its session.
+      if (product() != Product.POSTGRESQL) {
+        rest();
+      }
     }
   }
 
@@ -330,6 +342,10 @@ final class WatchedDatabase {
         closed.source().close();
       }
     }
+    closePool();
+  }
+
+  void closePool() {
     if (route.cloned()) {
       Hikari.closeIdleConnections(route.source());
     }

@@ -3,6 +3,8 @@ package dev.synod.junit.outcome;
 import dev.synod.core.api.Internal;
 import dev.synod.core.effect.Vocabulary;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -12,9 +14,17 @@ import java.util.regex.Pattern;
 @Internal
 public record Words(List<String> all) {
 
+  private static final int MOST_CACHED = 5_000;
+
+  /** Each comparison of a run splits the same names of columns and fields. */
+  private static final Map<String, Words> CACHE = new ConcurrentHashMap<>();
+
   /** Splits at punctuation, digits and changes of case. The words are in lower case. */
   public static Words of(String name) {
-    return new Words(Vocabulary.split(name));
+    if (CACHE.size() > MOST_CACHED) {
+      CACHE.clear();
+    }
+    return CACHE.computeIfAbsent(name, any -> new Words(Vocabulary.split(name)));
   }
 
   /** Returns whether any word matches. */

@@ -19,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeAll;
 
 /**
  * The classes that may have hidden a time of the real clock in a token, where {@link StoredTimes}
@@ -160,11 +159,14 @@ public final class EncodedTimes {
     }
   }
 
+  /** Compares names, because an application that a hunt starts without tests has no JUnit. */
   private static boolean isBeforeAll(StackFrame frame) {
     return Arrays.stream(frame.getDeclaringClass().getDeclaredMethods())
         .anyMatch(method ->
             method.getName().equals(frame.getMethodName())
-                && method.isAnnotationPresent(BeforeAll.class));
+                && Arrays.stream(method.getAnnotations())
+                    .anyMatch(each ->
+                        each.annotationType().getName().equals("org.junit.jupiter.api.BeforeAll")));
   }
 
   /** Names a reader that concerns these test objects, in a clause that continues "because". */

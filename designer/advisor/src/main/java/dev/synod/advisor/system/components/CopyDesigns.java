@@ -141,7 +141,7 @@ record CopyDesigns(Requirements requirements, Design design) {
                                 .formatted(part.product(), part.id()))
                         .withUsualAnswer(
                             "a stream processor that computes the totals and overwrites them, or"
-                                + " `engine: PostgreSQL` for this data class")))
+                                + " an `engine` that has such transactions")))
         .toList();
   }
 

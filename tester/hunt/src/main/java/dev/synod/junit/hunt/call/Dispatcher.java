@@ -10,6 +10,7 @@ import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,13 @@ public final class Dispatcher {
       MockHttpServletRequest request,
       @Nullable MvcResult result,
       @Nullable Throwable failure,
-      Reply reply) {}
+      Reply reply) {
+
+    /** Returns the attributes of the session after the request. */
+    public Map<String, Object> session() {
+      return Visit.sessionOf(request);
+    }
+  }
 
   private final Wiring wiring;
   private final Function<ApplicationContext, MockMvc> factory;

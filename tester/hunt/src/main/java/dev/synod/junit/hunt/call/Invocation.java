@@ -15,6 +15,8 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -22,6 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.BridgeMethodResolver;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
 /** A call of a bean's method, with private copies of its arguments. */
@@ -33,13 +37,19 @@ public final class Invocation {
   private final List<@Nullable Object> arguments;
   private final ThreadContext caller;
   private final Set<String> replySecrets;
+  private final boolean publishes;
+
+  /** The reply to a call, with the exception that it stands for. */
+  public record Result(Reply reply, @Nullable Throwable failure) {}
 
   private Invocation(
       Wiring wiring,
       BeanMethod target,
       List<@Nullable Object> arguments,
       ThreadContext caller,
-      Set<String> replySecrets) {
+      Set<String> replySecrets,
+      boolean publishes) {
+    this.publishes = publishes;
     this.wiring = wiring;
     this.target = target;
     this.arguments = arguments;
@@ -58,7 +68,7 @@ public final class Invocation {
     for (int at = 0; at < types.length; at++) {
       given.add(Payloads.isOfContainer(types[at]) ? inert(types[at]) : arguments[at]);
     }
-    return new Invocation(wiring, target, given, ThreadContext.capture(), Set.of())
+    return new Invocation(wiring, target, given, ThreadContext.capture(), Set.of(), false)
         .with(Substitution.NONE);
   }
 
@@ -76,7 +86,20 @@ public final class Invocation {
   /** Returns the invocation with the secrets of its recorded reply. */
   public Invocation answered(Reply reply) {
     Set<String> secrets = Secrets.in(Operation.plainName(target.name()), reply, List.of());
-    return new Invocation(wiring, target, arguments, caller, secrets);
+    return new Invocation(wiring, target, arguments, caller, secrets, publishes);
+  }
+
+  /**
+   * Returns the invocation that publishes its argument in a transaction. Calling the listener
+   * itself would bypass durable publication.
+   */
+  public Invocation asEvent() {
+    return new Invocation(wiring, target, arguments, caller, replySecrets, arguments.size() == 1);
+  }
+
+  /** Returns whether it is one of {@link #asEvent}. */
+  public boolean publishes() {
+    return publishes;
   }
 
   /** Returns the method. */
@@ -114,27 +137,35 @@ public final class Invocation {
         target,
         copies,
         new ThreadContext(copier.copy("user", caller.user()), caller.inRequest()),
-        replySecrets);
+        replySecrets,
+        publishes);
   }
 
   Reply perform(Instance instance) {
-    ApplicationContext context = instance.context();
+    return performIn(instance.context()).reply();
+  }
+
+  /** Makes the call, and waits for an asynchronous result. */
+  public Result performIn(ApplicationContext context) {
     Invocation fresh = unsimulated(() -> copy(context, Substitution.NONE));
     Object bean = context.getBean(target.bean());
     Method method = unsimulated(() -> invocableOn(bean));
     fresh.caller.bind(context);
+    if (publishes) {
+      return Events.publish(Objects.requireNonNull(fresh.arguments.getFirst()), context);
+    }
     try {
       Object result = method.invoke(bean, fresh.arguments.toArray());
       Object value = result instanceof Future<?> future ? future.get() : result;
-      return unsimulated(() -> Reply.of(value));
+      return new Result(unsimulated(() -> Reply.of(value)), null);
     } catch (InvocationTargetException | ExecutionException thrown) {
       if (thrown.getCause() instanceof Error error) {
         throw error;
       }
-      return Reply.thrown(thrown);
+      return new Result(Reply.thrown(thrown), thrown.getCause());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return Reply.thrown(interrupted);
+      return new Result(Reply.thrown(interrupted), interrupted);
     } catch (IllegalAccessException impossible) {
       throw new IllegalStateException("cannot call " + target.name(), impossible);
     }
@@ -164,5 +195,27 @@ public final class Invocation {
   static <T> T unsimulated(Supplier<T> work) {
     RunThreads threads = RunThreads.current();
     return threads == null ? work.get() : threads.outside(work::get);
+  }
+
+  /** A class of its own, which is loaded only if the application has Spring's transactions. */
+  private static final class Events {
+    static Result publish(Object event, ApplicationContext context) {
+      PlatformTransactionManager transactions =
+          unsimulated(() ->
+                  Optional.ofNullable(
+                      context.getBeanProvider(PlatformTransactionManager.class).getIfUnique()))
+              .orElse(null);
+      try {
+        if (transactions == null) {
+          context.publishEvent(event);
+        } else {
+          new TransactionTemplate(transactions)
+              .executeWithoutResult(status -> context.publishEvent(event));
+        }
+        return new Result(Reply.of(null), null);
+      } catch (RuntimeException thrown) {
+        return new Result(Reply.thrown(thrown), thrown);
+      }
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.call;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.partner.Partners;
+import dev.synod.junit.hunt.rows.RowUse;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.spring.State;
 import java.util.Collections;
@@ -18,6 +19,8 @@ import java.util.TreeSet;
  * @param writes the tables that it may have changed
  * @param inTestTransaction whether it ran within a transaction of the test, which a repetition
  *     lacks
+ * @param conditions sentences about what Synod has arranged for a generated call, which production
+ *     may never do
  */
 @Internal
 public record Recorded(
@@ -29,13 +32,61 @@ public record Recorded(
     Set<String> writes,
     State before,
     Partners partners,
-    boolean inTestTransaction) {
+    boolean inTestTransaction,
+    RowUse rows,
+    List<String> conditions) {
+
+  /** Creates a call that may concern any row of its tables. */
+  public Recorded(
+      String test,
+      Call call,
+      Reply reply,
+      List<String> statements,
+      Set<String> reads,
+      Set<String> writes,
+      State before,
+      Partners partners,
+      boolean inTestTransaction) {
+    this(
+        test,
+        call,
+        reply,
+        statements,
+        reads,
+        writes,
+        before,
+        partners,
+        inTestTransaction,
+        RowUse.ofTables(reads, writes),
+        List.of());
+  }
 
   /** Copies the collections. */
   public Recorded {
     statements = List.copyOf(statements);
     reads = Collections.unmodifiableSet(new TreeSet<>(reads));
     writes = Collections.unmodifiableSet(new TreeSet<>(writes));
+  }
+
+  /** Returns a text that is equal for calls of one operation that use their tables alike. */
+  public String path() {
+    return call.name() + reads + writes + rows.updates();
+  }
+
+  /** Returns this recording with other conditions. */
+  public Recorded under(List<String> others) {
+    return new Recorded(
+        test,
+        call,
+        reply,
+        statements,
+        reads,
+        writes,
+        before,
+        partners,
+        inTestTransaction,
+        rows,
+        others);
   }
 
   @Override

@@ -2,7 +2,7 @@ package dev.synod.junit.hunt.generate;
 
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.Visit;
-import dev.synod.junit.hunt.generate.KnownRows.Row;
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.spring.ThreadContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.springframework.http.HttpHeaders;
  * @param user an Authentication of Spring Security, which is attached without a login
  */
 record Client(
-    @Nullable Row account,
+    @Nullable StoredRow account,
     @Nullable String authorization,
     @Nullable Object user,
     Map<String, String> cookies,
@@ -30,7 +30,8 @@ record Client(
 
   static final Client ANONYMOUS = of(null, null, null);
 
-  static Client of(@Nullable Row account, @Nullable String authorization, @Nullable Object user) {
+  static Client of(
+      @Nullable StoredRow account, @Nullable String authorization, @Nullable Object user) {
     return new Client(account, authorization, user, Map.of(), Map.of(), Map.of());
   }
 
@@ -71,6 +72,9 @@ record Client(
 
   /** Returns this client with the cookies and the session that a response has left. */
   Client after(Response response) {
+    if (response.exchange() == null) {
+      return this;
+    }
     Map<String, String> all = new TreeMap<>(cookies);
     all.putAll(response.cookies());
     return new Client(account, authorization, user, all, response.session(), received);

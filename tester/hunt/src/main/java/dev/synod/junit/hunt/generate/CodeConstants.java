@@ -3,13 +3,19 @@ package dev.synod.junit.hunt.generate;
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.LibraryCall;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.effect.Vocabulary;
+import dev.synod.junit.outcome.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,9 +25,12 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The constants in the bytecode of some methods. They supply what types do not declare: the keys of
@@ -33,10 +42,25 @@ final class CodeConstants {
   private static final Pattern WORD = Pattern.compile("[A-Za-z][\\w:.-]{1,39}");
   private static final Pattern REPOSITORY_WRITE =
       Pattern.compile("Repository\\.(save|persist|insert|update|delete|remove)");
+
+  /** The libraries that reach no database. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "java\\.(?!sql)|org\\.slf4j|org\\.springframework\\.(http|ui|util|data\\.domain)");
+
+  /** The types through which a call can run any code. */
+  private static final Pattern INDIRECT =
+      Pattern.compile(
+          "java\\.(util\\.(function|concurrent|Queue|Deque)"
+              + "|lang\\.(reflect|invoke|Runnable|Thread))");
+
+  private static final Pattern SQL_WRITE =
+      Pattern.compile("(?i)\\W*(insert|update|delete|merge|call|with)\\s");
+
   private static final Pattern QUOTED = Pattern.compile("['\"]([^'\"]+)['\"]");
 
   /** All methods of a class that have one name, with their lambdas. */
-  private record Callee(Class<?> type, String name) {}
+  record Callee(Class<?> type, String name) {}
 
   private final Set<String> words = new LinkedHashSet<>();
   private final Set<String> mapKeys = new LinkedHashSet<>();
@@ -45,10 +69,22 @@ final class CodeConstants {
   private final List<Callee> callees = new ArrayList<>();
   private final Function<Class<?>, List<Class<?>>> implementations;
 
+  private final Set<Class<?>> enums = new LinkedHashSet<>();
+  private final List<Class<?>> literals = new ArrayList<>();
+  private int directCallees;
   private boolean callsWrite;
+  private boolean mayWrite;
+  private boolean usesSession;
 
   private CodeConstants(Function<Class<?>, List<Class<?>>> implementations) {
     this.implementations = implementations;
+  }
+
+  /** Returns the constants of code that cannot be read. */
+  static CodeConstants unknown() {
+    CodeConstants none = new CodeConstants(type -> List.of());
+    none.mayWrite = true;
+    return none;
   }
 
   /** Returns the constants of one method. */
@@ -70,7 +106,9 @@ final class CodeConstants {
       found.read(
           found.callees.get(at).type(),
           each -> each.equals(name) || each.startsWith("lambda$" + name + "$"));
+      found.directCallees = at == 0 ? found.callees.size() : found.directCallees;
     }
+    found.mayWrite |= found.callees.size() > MAX_METHODS;
     return found;
   }
 
@@ -89,6 +127,37 @@ final class CodeConstants {
   /** Returns whether the methods call a repository or a template to change rows. */
   boolean callsWrite() {
     return callsWrite;
+  }
+
+  /** Returns false only if all code was read, and none of it can change a row or an entity. */
+  boolean mayWrite() {
+    return callsWrite || mayWrite;
+  }
+
+  boolean usesSession() {
+    return usesSession;
+  }
+
+  /** Returns the methods of the application that the first method calls. */
+  List<Callee> directCallees() {
+    return callees.stream().limit(directCallees).skip(1).toList();
+  }
+
+  /** Returns the type as which the code may parse a text. */
+  Optional<Class<?>> parsedType() {
+    return literals.stream()
+        .findFirst()
+        .or(() -> mapKeys.isEmpty() ? Optional.empty() : Optional.of(Map.class));
+  }
+
+  /** Returns the constants that the code may expect in place of a stored one. */
+  List<String> alternativesTo(String stored) {
+    return enums.stream()
+        .map(type ->
+            Arrays.stream(type.getEnumConstants()).map(it -> ((Enum<?>) it).name()).toList())
+        .filter(names -> names.contains(stored))
+        .findFirst()
+        .orElseGet(() -> words.contains(stored) || stored.matches("[A-Z_]+") ? words() : List.of());
   }
 
   private static boolean writesRows(LibraryCall call) {
@@ -127,6 +196,7 @@ final class CodeConstants {
         new ClassReader(in).accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
       }
     } catch (IOException | IllegalArgumentException unreadable) {
+      mayWrite = true;
       // Constants are only further options. The report names an endpoint that stays unreached.
     }
   }
@@ -169,8 +239,11 @@ final class CodeConstants {
 
     @Override
     public void visitLdcInsn(Object value) {
+      mayWrite |= value instanceof String sql && SQL_WRITE.matcher(sql).lookingAt();
       if (value instanceof String text && WORD.matcher(text).matches()) {
         arguments.add(text);
+      } else if (value instanceof Type literal && literal.getSort() == Type.OBJECT) {
+        load(literal.getClassName()).ifPresent(literals::add);
       }
     }
 
@@ -180,6 +253,28 @@ final class CodeConstants {
           && descriptor.equals("L" + owner + ";")
           && !owner.matches("java/.*|org/springframework/http/.*")) {
         arguments.add(name);
+        load(owner.replace('/', '.')).filter(Class::isEnum).ifPresent(enums::add);
+      }
+      // JPA stores a changed field or collection of an entity without any call.
+      mayWrite |=
+          (opcode == Opcodes.PUTFIELD
+                  || descriptor.matches("Ljava/util/(List|Set|Map|Collection);"))
+              && load(owner.replace('/', '.'))
+                  .filter(each ->
+                      Constraints.of(each.getAnnotations())
+                          .has("Entity|Embeddable|MappedSuperclass"))
+                  .isPresent();
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(
+        String name, String descriptor, Handle bootstrap, Object... constants) {
+      for (Object each : constants) {
+        if (each instanceof Handle method
+            && method.getTag() >= Opcodes.H_INVOKEVIRTUAL
+            && !method.getName().startsWith("lambda$")) {
+          visitMethodInsn(Opcodes.INVOKEVIRTUAL, method.getOwner(), method.getName(), "()V", false);
+        }
       }
     }
 
@@ -192,6 +287,7 @@ final class CodeConstants {
               || LibraryCall.of(owner.replace('/', '.'), name)
                   .filter(CodeConstants::writesRows)
                   .isPresent();
+      usesSession |= owner.endsWith("/HttpSession");
       if (descriptor.startsWith("()") || arguments.isEmpty()) {
         return;
       }
@@ -207,12 +303,39 @@ final class CodeConstants {
       arguments.clear();
     }
 
+    private Optional<Class<?>> load(String name) {
+      return name.startsWith("java.") || !ClassUtils.isPresent(name, type.getClassLoader())
+          ? Optional.empty()
+          : Optional.of(ClassUtils.resolveClassName(name, type.getClassLoader()));
+    }
+
     private void follow(String owner, String name) {
-      if (owner.startsWith("java.") || !ClassUtils.isPresent(owner, type.getClassLoader())) {
-        return;
-      }
-      Class<?> declared = ClassUtils.resolveClassName(owner, type.getClassLoader());
-      for (Class<?> each : implementations.apply(declared)) {
+      List<Class<?>> own = new ArrayList<>(load(owner).map(implementations).orElse(List.of()));
+      // The body may be inherited, or be a default method of a repository.
+      Stream.concat(own.stream(), load(owner).filter(Class::isInterface).stream())
+          .flatMap(each -> Arrays.stream(ReflectionUtils.getAllDeclaredMethods(each)))
+          .filter(each -> each.getName().equals(name) && !Modifier.isAbstract(each.getModifiers()))
+          .map(Method::getDeclaringClass)
+          .filter(each ->
+              Objects.equals(each.getProtectionDomain(), type.getProtectionDomain())
+                  || !implementations.apply(each).isEmpty())
+          .toList()
+          .forEach(own::add);
+      mayWrite |= INDIRECT.matcher(owner).lookingAt();
+      boolean readable =
+          own.stream()
+              .anyMatch(each ->
+                  each.isEnum()
+                      || Arrays.stream(each.getDeclaredMethods())
+                          .anyMatch(it ->
+                              it.getName().equals(name)
+                                  && !Modifier.isAbstract(it.getModifiers())));
+      mayWrite |=
+          !readable
+              && !name.equals("<init>")
+              && !HARMLESS.matcher(owner).lookingAt()
+              && !Words.of(name).beginsWith(Vocabulary.QUERY_VERB.pattern());
+      for (Class<?> each : own) {
         if (each.isEnum()) {
           Arrays.stream(each.getEnumConstants()).forEach(it -> words.add(((Enum<?>) it).name()));
         } else if (!callees.contains(new Callee(each, name))) {

@@ -6,20 +6,17 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.EntityTransaction;
 import jakarta.persistence.metamodel.EntityType;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.time.LocalDate;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
-import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -50,7 +47,7 @@ final class EntityRows {
    * @param route an endpoint that reads the table, whose code may look up a row by a constant
    */
   static void fill(LiveApplication application, String table, Route route) {
-    application.undo();
+
     for (EntityManagerFactory factory :
         application.context().getBeanProvider(EntityManagerFactory.class)) {
       for (EntityType<?> entity : factory.getMetamodel().getEntities()) {
@@ -65,7 +62,21 @@ final class EntityRows {
         }
       }
     }
-    application.keep();
+  }
+
+  /** Returns the stored entity with the ID of another, or else that other entity. */
+  static Object storedVersionOf(Object entity, ApplicationContext context) {
+    for (EntityManagerFactory factory : context.getBeanProvider(EntityManagerFactory.class)) {
+      try (EntityManager entities = factory.createEntityManager()) {
+        Object stored =
+            entities.find(
+                entity.getClass(), factory.getPersistenceUnitUtil().getIdentifier(entity));
+        return stored == null ? entity : stored;
+      } catch (IllegalArgumentException unknown) {
+        // The entity has no ID, or belongs to another persistence unit.
+      }
+    }
+    return entity;
   }
 
   private static boolean isStoredIn(EntityType<?> entity, String table) {
@@ -115,7 +126,7 @@ final class EntityRows {
       Object entity = create(type);
       if (name != null) {
         Field field = nameField(type).orElseThrow();
-        ReflectionUtils.setField(field, entity, convert(name, field.getType()));
+        ReflectionUtils.setField(field, entity, ScalarValues.convert(name, field.getType()));
       }
       entities.persist(entity);
       transaction.commit();
@@ -157,14 +168,14 @@ final class EntityRows {
     }
     ScalarValues values = application.valuesFor(route);
     if (constraints.has("Id") && Number.class.isAssignableFrom(type)) {
-      return convert(Integer.toString(values.serial()), type);
+      return ScalarValues.convert(Integer.toString(values.serial()), type);
     }
     boolean time = Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type);
     return values
         .of(type, field.getName(), time ? constraints.only("Past.*") : constraints, "name")
         .stream()
         .findFirst()
-        .map(value -> convert(RequestEncoding.text(value), type))
+        .map(value -> ScalarValues.convert(RequestEncoding.text(value), type))
         .orElse(null);
   }
 
@@ -185,18 +196,5 @@ final class EntityRows {
     Object parent = create(type);
     entities.persist(parent);
     return parent;
-  }
-
-  private static @Nullable Object convert(String text, Class<?> type) {
-    if (Date.class.isAssignableFrom(type)) {
-      long millis = LocalDate.parse(text.substring(0, 10)).toEpochDay() * 86_400_000L;
-      return BeanUtils.instantiateClass(
-          Objects.requireNonNull(ClassUtils.getConstructorIfAvailable(type, long.class)), millis);
-    }
-    Method parse = ClassUtils.getStaticMethod(type, "parse", CharSequence.class);
-    if (parse != null) {
-      return ReflectionUtils.invokeMethod(parse, null, text);
-    }
-    return type.isArray() ? null : DefaultConversionService.getSharedInstance().convert(text, type);
   }
 }

@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.generate;
 
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.jdbc.clone.Disposable;
 import dev.synod.junit.outcome.Words;
@@ -9,22 +10,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The rows of the application's databases, and the columns to which a field may refer. */
 final class KnownRows {
-
-  /** A row, without its null values. */
-  record Row(String table, Map<String, String> values) {
-
-    Optional<String> at(String column) {
-      return Optional.ofNullable(values.get(column));
-    }
-  }
 
   /**
    * A column that a field may name.
@@ -46,11 +39,11 @@ final class KnownRows {
   private static final int BY_FOREIGN_KEY = 25;
 
   private final Map<String, Dump.Table> tables = new LinkedHashMap<>();
-  private final Map<String, List<Row>> rows = new HashMap<>();
+  private final Map<String, List<StoredRow>> rows = new HashMap<>();
   private final Map<String, List<Dump.Reference>> references = new HashMap<>();
 
   /** The order in which the rows have appeared, which random keys do not show. */
-  private final Map<List<String>, Integer> ages = new HashMap<>();
+  private final Map<StoredRow, Integer> ages = new HashMap<>();
 
   private final Map<List<String>, List<Referent>> referents = new HashMap<>();
 
@@ -59,37 +52,17 @@ final class KnownRows {
     for (Dump dump : databases) {
       for (Dump.Table table : dump.tables()) {
         if (!Disposable.isMigrationHistory(table.name())
+            && !table.isCounter()
             && !table.equals(tables.put(table.name(), table))) {
           references.put(table.name(), dump.references(table));
-          List<Row> all = table.rows().stream().map(each -> rowOf(table, each)).toList();
-          all.forEach(row -> ages.putIfAbsent(identity(row), ages.size()));
-          Comparator<Row> oldestFirst =
-              Comparator.comparing(it -> ages.getOrDefault(identity(it), 0));
+          List<StoredRow> all =
+              table.rows().stream().map(each -> new StoredRow(table, each)).toList();
+          all.forEach(row -> ages.putIfAbsent(row, ages.size()));
+          Comparator<StoredRow> oldestFirst = Comparator.comparing(it -> ages.getOrDefault(it, 0));
           rows.put(table.name(), all.stream().sorted(oldestFirst).toList());
         }
       }
     }
-  }
-
-  static Row rowOf(Dump.Table table, List<@Nullable String> stored) {
-    Map<String, String> values = new LinkedHashMap<>();
-    for (int at = 0; at < stored.size(); at++) {
-      String value = stored.get(at);
-      Dump.Column column = table.columns().get(at);
-      if (value != null) {
-        // Hibernate stores a UUID in 16 bytes on MySQL.
-        boolean uuid = column.kind() == Dump.Kind.BINARY && value.length() == 32;
-        values.put(
-            column.name(),
-            uuid ? value.replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-") : value);
-      }
-    }
-    return new Row(table.name(), values);
-  }
-
-  /** Returns a value that is equal for all versions of a row. */
-  List<String> identity(Row row) {
-    return List.of(row.table(), keyOf(row.table()).flatMap(row::at).orElseGet(row::toString));
   }
 
   List<Dump.Table> tables() {
@@ -97,7 +70,7 @@ final class KnownRows {
   }
 
   /** Returns the rows of a table, the oldest first. */
-  List<Row> of(String table) {
+  List<StoredRow> of(String table) {
     return rows.getOrDefault(table, List.of());
   }
 
@@ -112,6 +85,25 @@ final class KnownRows {
     return key.size() == 1 ? Optional.of(key.getFirst()) : Optional.empty();
   }
 
+  /** Returns the foreign key of a column. */
+  Optional<Dump.Reference> referenceOf(String table, String column) {
+    return references.getOrDefault(table, List.of()).stream()
+        .filter(key -> key.column().equals(column))
+        .findFirst();
+  }
+
+  /** Returns the columns of a row that are neither in its key nor refer to another row. */
+  List<Dump.Column> attributesOf(StoredRow row) {
+    return row.columns().stream()
+        .filter(each -> !each.key() && referenceOf(row.table(), each.name()).isEmpty())
+        .toList();
+  }
+
+  /** Returns a number that changes with the rows of a table. */
+  int versionOf(String table) {
+    return Objects.hashCode(tables.get(table));
+  }
+
   /** Returns the tables to which a table has foreign keys, other than itself. */
   List<String> parentsOf(String table) {
     return references.getOrDefault(table, List.of()).stream()
@@ -121,11 +113,11 @@ final class KnownRows {
   }
 
   /** Returns whether one of two rows has a foreign key to the other. */
-  boolean areRelated(Row one, Row other) {
+  boolean areRelated(StoredRow one, StoredRow other) {
     return refers(one, other) || refers(other, one);
   }
 
-  private boolean refers(Row child, Row parent) {
+  private boolean refers(StoredRow child, StoredRow parent) {
     return references.getOrDefault(child.table(), List.of()).stream()
         .filter(key -> key.parent().equals(parent.table()))
         .anyMatch(key -> child.at(key.column()).equals(parent.at(key.parentColumn())));

@@ -1,18 +1,22 @@
 package dev.synod.junit.hunt.generate;
 
-import dev.synod.junit.hunt.call.HttpContent;
-import dev.synod.junit.hunt.generate.KnownRows.Row;
+import dev.synod.junit.hunt.call.BeanMethod;
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.jdbc.Dump;
+import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.State;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -26,40 +30,21 @@ import org.springframework.util.ClassUtils;
 /** The running application on the clone of its database, and the state to which it returns. */
 final class LiveApplication {
 
-  /**
-   * A request and its result.
-   *
-   * @param inserted the tables that have more rows than before
-   * @param updated the tables in which a row has changed or is gone
-   */
-  record Attempt(
-      Route route,
-      Choices choices,
-      Client client,
-      RequestDraft draft,
-      Response response,
-      Set<String> inserted,
-      Set<String> updated) {
+  /** A sentence about rows of a table that Synod has written itself. */
+  private record Intervention(String table, String sentence) {}
 
-    boolean changedSession() {
-      return response.reply().succeeded()
-          && response.progress() == Response.Progress.HANDLED
-          && !client.session().keySet().containsAll(response.session().keySet());
-    }
-
-    boolean changedRows() {
-      return response.reply().succeeded()
-          && response.progress() == Response.Progress.HANDLED
-          && !(inserted.isEmpty() && updated.isEmpty());
-    }
-  }
+  /** The second denial shows that leaving out a part of the request does not help. */
+  private static final int MOST_DENIALS = 2;
 
   private static final int WRITERS_OF_A_LOG = 2;
 
   private final RequestGenerator.Target target;
   private final SimulatedApplication application;
   private final KnownRows rows = new KnownRows();
-  private final Map<Route, List<String>> words = new HashMap<>();
+  private final Map<Route, CodeConstants> code = new HashMap<>();
+  private final Map<State, List<Intervention>> interventions = new HashMap<>();
+  private final Map<Route, Map<Choices, Attempt>> denied = new HashMap<>();
+  private final Map<Route, Attempt> givenUp = new HashMap<>();
   private final Map<String, Set<Route>> refusedWriters = new HashMap<>();
   private final Set<String> readTables = new HashSet<>();
   private State state;
@@ -93,14 +78,57 @@ final class LiveApplication {
    * Sends a request in the kept state. The next request undoes its changes, unless they are kept.
    */
   Attempt send(Route route, Choices choices, Client client) {
-    return send(
-        route, choices, client, new RequestDraft(route, choices, valuesFor(route), rows, client));
+    return send(route, choices, client, draft(route, choices, client));
+  }
+
+  RequestDraft draft(Route route, Choices choices, Client client) {
+    return new RequestDraft(route, choices, valuesFor(route), rows, client);
   }
 
   private Attempt send(Route route, Choices choices, Client client, RequestDraft draft) {
+    Attempt known = denied.getOrDefault(route, Map.of()).getOrDefault(choices, givenUp.get(route));
+    if (known != null) {
+      return known;
+    }
     undo();
-    HttpContent content = RequestEncoding.content(route, draft.inputs(), client);
-    Response response = target.sender().apply(content, client.visit());
+    Attempt attempt = evaluate(route, choices, client, draft, call(route, client, draft));
+    if (attempt.response().isDenied()) {
+      denied.computeIfAbsent(route, any -> new HashMap<>()).put(choices, attempt);
+    }
+    boolean overdue = attempt.response().failure() instanceof Response.Overdue;
+    if (overdue || denied.getOrDefault(route, Map.of()).size() >= MOST_DENIALS) {
+      givenUp.put(route, attempt);
+    }
+    written |= overdue;
+    return attempt;
+  }
+
+  /** Returns whether a route has missed its deadline, or keeps needing another system. */
+  boolean hasGivenUp(Route route) {
+    return givenUp.containsKey(route);
+  }
+
+  private Response call(Route route, Client client, RequestDraft draft) {
+    return route
+        .bean()
+        .map(bean ->
+            beans()
+                .call(
+                    route,
+                    () -> new BeanArguments(context()).of(bean.method(), draft.arguments()),
+                    client.user()))
+        .orElseGet(() ->
+            target
+                .sender()
+                .apply(RequestEncoding.content(route, draft.inputs(), client), client.visit()));
+  }
+
+  RequestGenerator.Beans beans() {
+    return Objects.requireNonNull(target.beans());
+  }
+
+  private Attempt evaluate(
+      Route route, Choices choices, Client client, RequestDraft draft, Response response) {
     if (!route.method().equals("GET")) {
       response.reads().stream()
           .filter(it -> !response.writes().contains(it))
@@ -109,10 +137,11 @@ final class LiveApplication {
     Set<String> inserted = new TreeSet<>();
     Set<String> updated = new TreeSet<>(response.writes());
     updated.removeAll(logTables());
+    State after = updated.isEmpty() ? state : application.capture();
     if (!updated.isEmpty()) {
       // A written name that is no table, such as a key of Redis, counts as changed.
       Map<String, Dump.Table> before = tablesOf(state);
-      tablesOf(application.capture())
+      tablesOf(after)
           .forEach((name, table) -> {
             var old = before.getOrDefault(name, table).rows();
             if (updated.contains(name) && table.rows().size() > old.size()) {
@@ -123,12 +152,42 @@ final class LiveApplication {
             }
           });
       written = !inserted.isEmpty() || !updated.isEmpty();
+      updated.removeIf(name -> before.containsKey(name) && before.get(name).isCounter());
     }
     if (response.reply().refused()) {
       inserted.forEach(
           table -> refusedWriters.computeIfAbsent(table, it -> new HashSet<>()).add(route));
     }
-    return new Attempt(route, choices, client, draft, response, inserted, updated);
+    return new Attempt(
+        route,
+        choices,
+        client,
+        draft,
+        response,
+        inserted,
+        updated,
+        after.databases(),
+        conditionsOf(route, response));
+  }
+
+  private List<String> conditionsOf(Route route, Response response) {
+    List<String> all = new ArrayList<>();
+    interventions.getOrDefault(state, List.of()).stream()
+        .filter(each -> response.reads().contains(each.table))
+        .forEach(each -> all.add(each.sentence));
+    route
+        .bypassed()
+        .ifPresent(endpoint ->
+            all.add(
+                ("Synod called %s directly, because a filter or a session blocked %s."
+                        + " The code that it bypassed may prevent this.")
+                    .formatted(route.name(), endpoint.name())));
+    if (route.isTriggeredBy(BeanMethod.Trigger.EVENT)) {
+      all.add(
+          "Synod published the event for %s itself. Its real publisher may prevent this."
+              .formatted(route.name()));
+    }
+    return all;
   }
 
   /**
@@ -144,8 +203,7 @@ final class LiveApplication {
   }
 
   boolean refersToEmptyTable(Route route) {
-    return new RequestDraft(route, Choices.FIRST, valuesFor(route), rows, Client.ANONYMOUS)
-        .refersToEmptyTable();
+    return draft(route, Choices.FIRST, Client.ANONYMOUS).refersToEmptyTable();
   }
 
   /** Sends the same values as another client. */
@@ -167,10 +225,46 @@ final class LiveApplication {
 
   /** Makes the present state the one in which further requests are sent. */
   void keep() {
+    keep(List.of());
+    renewValues();
+  }
+
+  private void keep(List<Intervention> added) {
+    List<Intervention> all = new ArrayList<>(interventions.getOrDefault(state, List.of()));
+    all.addAll(added);
     state = application.capture();
+    interventions.put(state, all);
     written = false;
     rows.update(state.databases());
-    renewValues();
+  }
+
+  /** Keeps the rows that some work inserts, and names their tables in later findings. */
+  void insert(Runnable work) {
+    undo();
+    work.run();
+    keep(
+        tablesOf(application.capture()).values().stream()
+            .filter(table ->
+                !table.isCounter()
+                    && !Disposable.isMigrationHistory(table.name())
+                    && table.rows().size() > rows.of(table.name()).size())
+            .map(table ->
+                new Intervention(
+                    table.name(),
+                    "Synod inserted rows into %s, which the application may never produce."
+                        .formatted(table.name())))
+            .toList());
+  }
+
+  /** Keeps an edit, and names it in later findings. Returns false if the database rejects it. */
+  boolean apply(RowEdit edit) {
+    try {
+      load(edit.row(), Collections.singletonMap(edit.column(), edit.value()));
+    } catch (Obstacle.Met rejected) {
+      return false;
+    }
+    keep(List.of(new Intervention(edit.row().table(), edit.sentence())));
+    return true;
   }
 
   /** Returns to an earlier state. */
@@ -181,22 +275,25 @@ final class LiveApplication {
   }
 
   /** Changes the columns of a row in the kept state. */
-  void update(Row row, Map<String, String> columns) {
+  void update(StoredRow row, Map<String, String> columns) {
+    load(row, columns);
+    keep();
+  }
+
+  private void load(StoredRow row, Map<String, ? extends @Nullable String> columns) {
     Function<Dump.Table, List<List<@Nullable String>>> change =
         table -> table.name().equals(row.table()) ? changed(table, row, columns) : table.rows();
     written = true;
     application.restore(state, state.databases().stream().map(it -> it.withRows(change)).toList());
-    keep();
   }
 
-  private List<List<@Nullable String>> changed(
-      Dump.Table table, Row row, Map<String, String> columns) {
-    List<String> names = table.columns().stream().map(Dump.Column::name).toList();
+  private static List<List<@Nullable String>> changed(
+      Dump.Table table, StoredRow row, Map<String, ? extends @Nullable String> columns) {
     List<List<@Nullable String>> all = new ArrayList<>();
     for (List<@Nullable String> stored : table.rows()) {
       List<@Nullable String> copy = new ArrayList<>(stored);
-      if (rows.identity(KnownRows.rowOf(table, stored)).equals(rows.identity(row))) {
-        columns.forEach((name, value) -> copy.set(names.indexOf(name), value));
+      if (new StoredRow(table, stored).equals(row)) {
+        columns.forEach((name, value) -> copy.set(table.indexOf(name), value));
       }
       all.add(copy);
     }
@@ -210,21 +307,17 @@ final class LiveApplication {
 
   ScalarValues valuesFor(Route route) {
     LocalDate today = LocalDate.ofInstant(state.time(), ZoneId.systemDefault());
-    return new ScalarValues(serial, today, words.computeIfAbsent(route, this::wordsOf));
+    return new ScalarValues(serial, today, codeOf(route).words());
   }
 
-  private List<String> wordsOf(Route route) {
-    return route
-        .handler()
-        .map(handler -> CodeConstants.reachableFrom(handler, this::implementationsOf).words())
-        .orElse(List.of());
-  }
-
-  boolean callsWrite(Route route) {
-    return route
-        .handler()
-        .filter(it -> CodeConstants.reachableFrom(it, this::implementationsOf).callsWrite())
-        .isPresent();
+  CodeConstants codeOf(Route route) {
+    return code.computeIfAbsent(
+        route,
+        any ->
+            route
+                .handler()
+                .map(handler -> CodeConstants.reachableFrom(handler, this::implementationsOf))
+                .orElseGet(CodeConstants::unknown));
   }
 
   private List<Class<?>> implementationsOf(Class<?> type) {
@@ -245,9 +338,19 @@ final class LiveApplication {
 
   /** Describes the result of a request without any of the application's data. */
   String summaryOf(Response response) {
+    return response.summary(this::isOwn);
+  }
+
+  /** Returns the lines of the application at which a call has failed, the outermost first. */
+  int[] linesOf(Response response) {
+    return response.frames(this::isOwn).reversed().stream()
+        .mapToInt(StackTraceElement::getLineNumber)
+        .toArray();
+  }
+
+  private boolean isOwn(String className) {
     ClassLoader loader = context().getClassLoader();
-    return response.summary(name ->
-        ClassUtils.isPresent(name, loader)
-            && target.isOwn().test(ClassUtils.resolveClassName(name, loader)));
+    return ClassUtils.isPresent(className, loader)
+        && target.isOwn().test(ClassUtils.resolveClassName(className, loader));
   }
 }

@@ -1,7 +1,6 @@
 package dev.synod.junit.hunt.generate;
 
-import dev.synod.junit.hunt.generate.KnownRows.Row;
-import dev.synod.junit.hunt.generate.LiveApplication.Attempt;
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.outcome.Value;
 import dev.synod.junit.spring.Obstacle;
@@ -48,7 +47,7 @@ final class Logins {
   private final LiveApplication application;
   private final List<Route> loginRoutes;
   private final Optional<SecurityUsers> security;
-  private final Set<List<String>> seen = new HashSet<>();
+  private final Set<StoredRow> seen = new HashSet<>();
   private final List<Client> ordinary = new ArrayList<>();
   private final List<Client> others = new ArrayList<>(List.of(Client.ANONYMOUS));
   private int accounts;
@@ -100,8 +99,9 @@ final class Logins {
     for (Dump.Table table : rows.tables()) {
       Optional<String> password = passwordOf(table);
       int limit = Math.min(MAX_ACCOUNTS, accounts + ACCOUNTS_AT_A_TIME);
-      for (Row account : password.isPresent() ? rows.of(table.name()) : List.<Row>of()) {
-        if (seen.add(rows.identity(account)) && accounts < limit && !application.isOutOfTime()) {
+      for (StoredRow account :
+          password.isPresent() ? rows.of(table.name()) : List.<StoredRow>of()) {
+        if (seen.add(account) && accounts < limit && !application.isOutOfTime()) {
           accounts++;
           open(table, account, password.get());
           logIn(account);
@@ -111,7 +111,7 @@ final class Logins {
   }
 
   /** Gives an account the known password, and activates it as the link in a mail would. */
-  private void open(Dump.Table table, Row account, String password) {
+  private void open(Dump.Table table, StoredRow account, String password) {
     Map<String, String> columns = new HashMap<>();
     String stored = account.at(password).orElse("");
     (HAS_ENCODERS ? Encoders.hash(application.context(), stored) : Optional.<String>empty())
@@ -136,7 +136,7 @@ final class Logins {
     }
   }
 
-  private void logIn(Row account) {
+  private void logIn(StoredRow account) {
     Client unknown = Client.of(account, null, null);
     Optional<Client> client = Optional.empty();
     for (Iterator<Route> each = loginRoutes.iterator(); client.isEmpty() && each.hasNext(); ) {

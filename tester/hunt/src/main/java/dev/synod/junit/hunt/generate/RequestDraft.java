@@ -1,10 +1,10 @@
 package dev.synod.junit.hunt.generate;
 
 import dev.synod.junit.hunt.generate.KnownRows.Referent;
-import dev.synod.junit.hunt.generate.KnownRows.Row;
 import dev.synod.junit.hunt.generate.Shape.Property;
 import dev.synod.junit.hunt.result.Operation.Input;
 import dev.synod.junit.hunt.result.Operation.Source;
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.outcome.Documents;
 import dev.synod.junit.outcome.Value;
 import java.math.BigDecimal;
@@ -65,7 +65,7 @@ final class RequestDraft {
   }
 
   /** A value, with the row that it is taken from. */
-  private record Option(Value value, @Nullable Row row) {}
+  private record Option(Value value, @Nullable StoredRow row) {}
 
   private static final int ROWS_PER_FIELD = 4;
   private static final int MAX_ELEMENTS = 20;
@@ -82,8 +82,15 @@ final class RequestDraft {
   private final List<Input> inputs = new ArrayList<>();
 
   /** The rows that the request names, by the field that names each. */
-  private final Map<String, Row> named = new LinkedHashMap<>();
+  private final Map<String, StoredRow> named = new LinkedHashMap<>();
 
+  /** The column from which each of these fields has its value. */
+  private final Map<String, Referent> referents = new HashMap<>();
+
+  /** The option that each field has taken, by its decision. */
+  private final Map<String, Option> taken = new LinkedHashMap<>();
+
+  private final List<Value> arguments = new ArrayList<>();
   private int optionalFields;
   private boolean refersToEmptyTable;
 
@@ -101,7 +108,8 @@ final class RequestDraft {
           .noneMatch(it -> it.source() == each.source() && it.name().equals(property.name()))) {
         List<String> nouns = route.nounsBefore(property.name());
         Position top = new Position(each.source(), each.source().name(), nouns, siblings, 0);
-        inputs.addAll(RequestEncoding.inputs(route, each, valueOf(property, top.at(property))));
+        arguments.add(valueOf(property, top.at(property)));
+        inputs.addAll(RequestEncoding.inputs(route, each, arguments.getLast()));
       }
     }
   }
@@ -114,10 +122,30 @@ final class RequestDraft {
     return List.copyOf(decisions.values());
   }
 
-  /** Returns whether the request names two rows of one table, as a transfer does. */
-  boolean namesTwoRowsOfATable() {
-    Set<Row> distinct = new HashSet<>(named.values());
-    return distinct.stream().map(Row::table).distinct().count() < distinct.size();
+  /** Returns the value of each parameter. */
+  List<Value> arguments() {
+    return List.copyOf(arguments);
+  }
+
+  /** Returns the decisions whose fields have one of the values of a condition. */
+  List<Decision> senders(Set<String> wanted) {
+    return decisions().stream()
+        .filter(each ->
+            Stream.ofNullable(taken.get(each.name()))
+                .map(option -> StoredRow.comparableOf(RequestEncoding.text(option.value())))
+                .anyMatch(text -> wanted.contains(text) || wanted.contains(text.replace("-", ""))))
+        .toList();
+  }
+
+  /** Returns the choices with which each reference takes the row that a focus prefers. */
+  Choices refocused(Choices.Focus focus) {
+    Choices next = choices.with(focus).with(Choices.ROWS, 0).with(Choices.CLIENT, 0);
+    for (Decision each : decisions()) {
+      boolean refers =
+          each.subject() == Subject.ROW && taken.getOrDefault(each.name(), OMITTED).row() != null;
+      next = refers ? next.with(each.name(), 0) : next;
+    }
+    return next;
   }
 
   boolean refersToEmptyTable() {
@@ -225,7 +253,8 @@ final class RequestDraft {
 
   private Value scalar(Property property, Class<?> type, Position position) {
     String name = property.name();
-    boolean identifies = IDENTIFIER.matcher(ScalarValues.wordsOf(name)).matches();
+    boolean observed = choices.referents().containsKey(position.path());
+    boolean identifies = observed || IDENTIFIER.matcher(ScalarValues.wordsOf(name)).matches();
     if (!identifies && leavesOut(property, position)) {
       return Value.NULL;
     }
@@ -252,7 +281,8 @@ final class RequestDraft {
       options.addAll(property.constraints().isRequired() ? List.of() : List.of(OMITTED));
     } else if (position.source() != Source.PATH) {
       // The application assigns the ID of a new row.
-      boolean creates = !refers || (position.depth() == 1 && route.method().equals("POST"));
+      boolean creates =
+          !refers || (!observed && position.depth() == 1 && route.method().equals("POST"));
       options.add(creates ? 0 : options.size(), OMITTED);
     }
     options.addAll(fresh);
@@ -267,11 +297,12 @@ final class RequestDraft {
     if (options.isEmpty()) {
       return Value.NULL;
     }
-    Option taken = options.get(decide(position.path(), field, options.size(), subject));
-    if (taken.row() != null && subject == Subject.ROW) {
-      named.putIfAbsent(field, taken.row());
+    Option option = options.get(decide(position.path(), field, options.size(), subject));
+    taken.put(position.path(), option);
+    if (option.row() != null && subject == Subject.ROW) {
+      named.putIfAbsent(field, option.row());
     }
-    return taken.value();
+    return option.value();
   }
 
   /** Returns the values that the rows and the client's login have for a field. */
@@ -280,45 +311,30 @@ final class RequestDraft {
       return List.of();
     }
     Optional<Referent> referent =
-        rows.referent(field, position.nouns())
+        Optional.ofNullable(choices.referents().get(position.path()))
+            .or(() -> rows.referent(field, position.nouns()))
             .or(() ->
                 identifies || position.source() == Source.PATH
                     ? rows.referent("id", position.nouns())
                     : Optional.empty());
     List<Option> options = new ArrayList<>();
-    Row account = client.account();
     add(
         options,
         Optional.ofNullable(client.received().get(field)).filter(unused -> !identifies),
         null,
         type);
-    if (account != null
-        && route.mentions(Logins.LOGIN)
-        && referent.filter(each -> each.table().equals(account.table())).isEmpty()) {
-      addTexts(options, account, type);
-    }
+
     if (referent.isPresent()) {
-      List<Row> preferred = preferredRows(referent.get(), field, position);
+      List<StoredRow> preferred = preferredRows(referent.get(), field);
       preferred.forEach(row -> add(options, row.at(referent.get().column()), row, type));
-      if (rows.keyOf(referent.get().table()).equals(Optional.of(referent.get().column()))) {
-        // The API may identify a row by its name or a public ID, in place of the primary key.
-        preferred.stream().limit(1).forEach(row -> addTexts(options, row, type));
-      }
+      referents.put(field, referent.get());
     }
 
     return options;
   }
 
-  private static void addTexts(List<Option> options, Row row, Class<?> type) {
-    row.values().values().stream()
-        .filter(
-            value -> value.matches("(?=.*\\p{L})[^$]{3,50}") && !value.matches("(?i)true|false"))
-        .limit(ROWS_PER_FIELD)
-        .forEach(value -> add(options, Optional.of(value), row, type));
-  }
-
   private static void add(
-      List<Option> options, Optional<String> stored, @Nullable Row row, Class<?> type) {
+      List<Option> options, Optional<String> stored, @Nullable StoredRow row, Class<?> type) {
     stored.ifPresent(text -> {
       boolean numeric = Number.class.isAssignableFrom(type);
       if ((numeric || type == Object.class) && Documents.isNumber(text)) {
@@ -333,26 +349,27 @@ final class RequestDraft {
    * Orders the rows of a table. All requests prefer the same rows, so that they conflict. A row
    * that belongs to the client or to another row of the request comes first.
    */
-  private List<Row> preferredRows(Referent referent, String field, Position position) {
-    List<Row> all = new ArrayList<>(rows.of(referent.table()));
+  private List<StoredRow> preferredRows(Referent referent, String field) {
+    List<StoredRow> all = new ArrayList<>(rows.of(referent.table()));
     int order = all.size() < 2 ? 0 : decide(Choices.ROWS, "", 3, Subject.REQUEST);
     if (order == 1) {
       Collections.reverse(all);
     } else if (order == 2) {
       Collections.swap(all, 0, 1);
     }
-    Set<Row> opposite = new HashSet<>();
-    List<Row> anchors = new ArrayList<>(Stream.ofNullable(client.account()).toList());
+    Set<StoredRow> opposite = new HashSet<>();
+    List<StoredRow> anchors = new ArrayList<>(Stream.ofNullable(client.account()).toList());
     named.forEach((other, row) -> {
       // Two fields for one column, such as "from" and "to", name different rows.
       boolean differs =
           !other.equals(field)
               && !field.equals("id")
-              && rows.referent(other, position.nouns()).filter(referent::isColumnOf).isPresent();
+              && Optional.ofNullable(referents.get(other)).filter(referent::isColumnOf).isPresent();
       (differs ? opposite : anchors).add(row);
     });
     all.sort(
-        Comparator.comparing((Row row) -> opposite.contains(row))
+        Comparator.comparing((StoredRow row) -> opposite.contains(row))
+            .thenComparingInt(choices.focus()::rankOf)
             .thenComparingLong(row -> -ties(row, anchors)));
     return Stream.concat(
             all.stream().limit(ROWS_PER_FIELD - 1),
@@ -361,10 +378,7 @@ final class RequestDraft {
         .toList();
   }
 
-  private long ties(Row row, List<Row> anchors) {
-    return anchors.stream()
-        .filter(
-            each -> rows.identity(each).equals(rows.identity(row)) || rows.areRelated(each, row))
-        .count();
+  private long ties(StoredRow row, List<StoredRow> anchors) {
+    return anchors.stream().filter(each -> each.equals(row) || rows.areRelated(each, row)).count();
   }
 }

@@ -45,6 +45,8 @@ final class RequestEncoding {
               ? JSON
               : consumed.stream().filter(each -> !each.contains("*")).findFirst().orElse(JSON);
       return List.of(new Input(Source.BODY, type, isText ? text(value) : json(value)));
+    } else if (parameter.source() == Source.ARGUMENT) {
+      return List.of(new Input(Source.ARGUMENT, name, json(value)));
     } else if (parameter.source() == Source.PART && value instanceof Value.Fields) {
       return List.of(new Input(Source.PART, name, json(value)));
     }

@@ -1,13 +1,15 @@
 package dev.synod.junit.hunt.generate;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.BeanMethod;
+import dev.synod.junit.hunt.call.BeanMethod.Trigger;
 import dev.synod.junit.hunt.call.HttpContent;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Visit;
-import dev.synod.junit.hunt.generate.LiveApplication.Attempt;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.spring.State;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +17,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,8 +24,10 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
@@ -35,7 +38,8 @@ import org.springframework.util.ClassUtils;
  * that requests which exclude each other, such as paying and canceling an order, concern the same
  * row. The requests that insert rows are then applied, which gives the state of the next round. If
  * a round reaches nothing, the generator searches longer, then sends another request first, and
- * finally fills the empty tables itself.
+ * finally fills the empty tables and edits rows itself. Listeners and jobs are routes like
+ * endpoints.
  */
 @Internal
 public final class RequestGenerator {
@@ -50,16 +54,49 @@ public final class RequestGenerator {
       ConfigurableApplicationContext context,
       Predicate<Class<?>> isOwn,
       BiFunction<HttpContent, Visit, Response> sender,
-      BooleanSupplier isOutOfTime) {}
+      BooleanSupplier isOutOfTime,
+      @Nullable Beans beans) {
+    /** Creates a target that gets only HTTP requests. */
+    public Target(
+        ConfigurableApplicationContext context,
+        Predicate<Class<?>> isOwn,
+        BiFunction<HttpContent, Visit, Response> sender,
+        BooleanSupplier isOutOfTime) {
+      this(context, isOwn, sender, isOutOfTime, null);
+    }
+  }
+
+  /** The way to the methods of the application's beans. */
+  public interface Beans {
+    /** Returns the methods with a name that a bean of a class offers to other beans. */
+    List<BeanMethod> methodsOf(Class<?> type, String name);
+
+    /** Calls and records the method of a route, as a user of Spring Security if there is one. */
+    Response call(Route route, Supplier<@Nullable Object[]> arguments, @Nullable Object user);
+  }
+
+  /** Two calls of one operation that succeed in the state before the first, and compete there. */
+  public record Race(Recorded first, Recorded second) {}
 
   /**
    * What the generator has learned besides the requests.
    *
    * @param logTables the tables that record attempts, whose rows differ in any race
    * @param repetitions requests that are to meet themselves in a further state, such as at a limit
+   * @param withoutWrite the endpoints that succeed, and whose code has no write
    */
   public record Result(
-      List<Entry.NotGenerated> unreached, Set<String> logTables, List<Recorded> repetitions) {}
+      List<Entry.NotGenerated> unreached,
+      Set<String> logTables,
+      List<Recorded> repetitions,
+      List<Race> races,
+      List<String> withoutWrite) {
+    /** Creates a result without races. */
+    public Result(
+        List<Entry.NotGenerated> unreached, Set<String> logTables, List<Recorded> repetitions) {
+      this(unreached, logTables, repetitions, List.of(), List.of());
+    }
+  }
 
   private static final System.Logger LOG = System.getLogger(RequestGenerator.class.getName());
   private static final boolean HAS_JPA = ClassUtils.isPresent("jakarta.persistence.Entity", null);
@@ -77,11 +114,24 @@ public final class RequestGenerator {
   private final LiveApplication application;
   private final Consumer<Recorded> calls;
   private final Comparator<Route> searchOrder;
+  private final Predicate<String> isSuspected;
   private final Logins logins;
   private final List<Route> unreached;
   private final Map<Route, Attempt> failures = new HashMap<>();
   private final List<Attempt> successes = new ArrayList<>();
   private final List<Recorded> repetitions = new ArrayList<>();
+  private final List<Route> events;
+  private final boolean callsBeans;
+  private final Set<String> notified = new HashSet<>();
+  private final Set<String> paths = new HashSet<>();
+  private final Set<Route> edited = new HashSet<>();
+
+  /** The calls whose changes were kept, in their order. */
+  private final List<Attempt> kept = new ArrayList<>();
+
+  /** The searches for rivals, which wait until all routes have had their turn. */
+  private final List<Supplier<List<Race>>> rivalSearches = new ArrayList<>();
+
   private final Set<String> filledTables = new HashSet<>();
 
   /** The searches that have been made, each with the rows and clients that it depended on. */
@@ -97,11 +147,15 @@ public final class RequestGenerator {
       Target target, List<Route> routes, Predicate<String> isSuspected, Consumer<Recorded> calls) {
     this.application = new LiveApplication(target);
     this.calls = calls;
+    this.isSuspected = isSuspected;
     this.searchOrder =
         Comparator.comparing(application::refersToEmptyTable)
             .thenComparing(route -> !isSuspected.test(route.name()));
     this.logins = new Logins(application, routes);
     this.unreached = new ArrayList<>(routes);
+    this.events = routes.stream().filter(each -> each.isTriggeredBy(Trigger.EVENT)).toList();
+    this.callsBeans = target.beans() != null;
+    unreached.removeAll(events);
     unreached.sort(Comparator.comparingInt(route -> route.path().length()));
   }
 
@@ -111,23 +165,99 @@ public final class RequestGenerator {
    * @param queries the GET routes. Each is tried briefly, or like a write if its code calls one.
    */
   public Result run(List<Route> queries) {
-    List<Route> commands = queries.stream().filter(application::callsWrite).toList();
+    List<Route> commands =
+        queries.stream().filter(each -> application.codeOf(each).callsWrite()).toList();
     unreached.addAll(commands);
-    do {
-      logins.logInNewAccounts();
-    } while (round(SHORT_SEARCH)
-        || round(LONG_SEARCH)
-        || roundAfterPredecessors()
-        || fillEmptyTable());
-    unreached.removeIf(route -> commands.contains(route) && hasOnlyLogged(route));
+    searchAll();
+    // An event is published only if no operation does so, because a publisher may hold a lock.
+    events.stream().filter(each -> !notified.contains(each.name())).forEach(unreached::add);
+    unreached.addAll(unreached.stream().flatMap(this::bypasses).toList());
+    searchAll();
+    unreached.removeIf(route ->
+        route.bypassed().isPresent() || (commands.contains(route) && hasOnlyLogged(route)));
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
+    State fullest = application.state();
+    List<Race> races = rivalSearches.stream().flatMap(each -> each.get().stream()).toList();
+    application.returnTo(fullest);
     repeatOnAllRows();
     for (Route query : queries) {
       if (!commands.contains(query) && !application.isOutOfTime()) {
         add(search(query).find(Choices.FIRST, 2, each -> each.response().reply().succeeded()));
       }
     }
-    return new Result(missing, application.logTables(), repetitions);
+    return new Result(
+        missing,
+        application.logTables(),
+        repetitions,
+        races,
+        unreached.stream().filter(this::onlyCalculates).map(Route::name).toList());
+  }
+
+  private void searchAll() {
+    do {
+      logins.logInNewAccounts();
+    } while (round(SHORT_SEARCH)
+        || round(LONG_SEARCH)
+        || roundAfterPredecessors()
+        || fillEmptyTable()
+        || roundWithEdits());
+  }
+
+  private boolean onlyCalculates(Route route) {
+    Attempt best = failures.get(route);
+    return best != null
+        && best.succeeded()
+        && best.response().writes().isEmpty()
+        && !best.response().hasEffects()
+        && !isSuspected.test(route.name())
+        && !application.codeOf(route).mayWrite();
+  }
+
+  /** Returns the service methods that write for an endpoint which a filter or a session blocks. */
+  private Stream<Route> bypasses(Route endpoint) {
+    Attempt best = failures.get(endpoint);
+    CodeConstants code = application.codeOf(endpoint);
+    if (!callsBeans || best == null || !best.response().isBlocked(code.usesSession())) {
+      return Stream.empty();
+    }
+    Method handler = endpoint.handler().orElse(null);
+    List<Route> services =
+        code.directCallees().stream()
+            .filter(each -> handler == null || each.type() != handler.getDeclaringClass())
+            .flatMap(each -> application.beans().methodsOf(each.type(), each.name()).stream())
+            .map(endpoint::bypassedBy)
+            .filter(each -> application.codeOf(each).mayWrite())
+            .toList();
+    return services.isEmpty() && handler != null && code.mayWrite()
+        ? application.beans().methodsOf(handler.getDeclaringClass(), handler.getName()).stream()
+            .filter(each -> each.method().equals(handler))
+            .map(endpoint::bypassedBy)
+        : services.stream();
+  }
+
+  /** Edits stay only if their call fills a table, because each later finding would rest on them. */
+  private boolean roundWithEdits() {
+    for (Route route : List.copyOf(unreached)) {
+      Attempt failure = failures.get(route);
+      if (failure != null
+          && failure.response().progress().compareTo(Response.Progress.FORBIDDEN) >= 0
+          && !failure.response().isDenied()
+          && application.codeOf(route).mayWrite()
+          && !route.mentions(Logins.LOGIN)
+          && !application.isOutOfTime()
+          && edited.add(route)) {
+        State start = application.state();
+        Optional<Attempt> reached = conclude(new RowEditSearch(application).find(failure));
+        if (reached
+            .filter(each -> !filledTables.containsAll(each.inserted()) && isApplied(each))
+            .isPresent()) {
+          apply(reached.get());
+          return true;
+        }
+        application.returnTo(start);
+      }
+    }
+    return false;
   }
 
   /**
@@ -151,9 +281,7 @@ public final class RequestGenerator {
         if (!first.response().writes().containsAll(again.response().writes())) {
           add(again);
         }
-        if (again.changedRows()
-            && !again.inserted().isEmpty()
-            && again.response().statements() > 2) {
+        if (again.changedRows() && !again.rows().checks().isEmpty()) {
           repeatUpToLimit(again);
         }
       }
@@ -161,8 +289,8 @@ public final class RequestGenerator {
   }
 
   private void addRepetition(Attempt attempt) {
-    if (attempt.changedRows()) {
-      repetitions.add(Objects.requireNonNull(attempt.response().recorded()));
+    if (attempt.changedRows() && !attempt.route().isTriggeredBy(Trigger.SCHEDULE)) {
+      repetitions.add(attempt.recorded());
     }
   }
 
@@ -195,7 +323,18 @@ public final class RequestGenerator {
   }
 
   private RequestSearch search(Route route) {
-    return new RequestSearch(application, route, logins.clients());
+    return new RequestSearch(application, route, clientsOf(route));
+  }
+
+  /** A method that is called without a request sees only a user of Spring Security. */
+  private List<Client> clientsOf(Route route) {
+    return route.bean().isEmpty()
+        ? logins.clients()
+        : Stream.concat(
+                logins.clients().stream()
+                    .filter(each -> route.bypassed().isPresent() && each.user() != null),
+                Stream.of(Client.ANONYMOUS))
+            .toList();
   }
 
   private boolean round(int limit) {
@@ -206,7 +345,10 @@ public final class RequestGenerator {
       // Without a foreign key, an application may accept a reference to a row that does not exist.
       boolean waits =
           (limit == SHORT_SEARCH || !reached.isEmpty()) && application.refersToEmptyTable(route);
-      if (!waits && !application.isOutOfTime() && !searches.contains(searchOf(route, limit))) {
+      if (!waits
+          && !(limit == LONG_SEARCH && onlyCalculates(route))
+          && !application.isOutOfTime()
+          && !searches.contains(searchOf(route, limit))) {
         reach(route, application.refersToEmptyTable(route) ? 2 * SHORT_SEARCH : limit)
             .ifPresent(reached::add);
         searches.add(searchOf(route, limit));
@@ -222,8 +364,7 @@ public final class RequestGenerator {
 
   /** Returns a value that is equal for two searches that would have the same result. */
   private List<Object> searchOf(Route route, int limit) {
-    List<Integer> rows =
-        readBy(route).stream().map(it -> application.rows().of(it).hashCode()).toList();
+    List<Integer> rows = readBy(route).stream().map(application.rows()::versionOf).toList();
     return List.of(
         route, limit, logins.clients().size(), rows.isEmpty() ? filledTables.size() : rows);
   }
@@ -249,39 +390,79 @@ public final class RequestGenerator {
         && RequestSearch.PROGRESS.compare(earlier, attempt) > 0) {
       attempt = search(route).find(earlier.choices(), limit, Attempt::changedRows);
     }
+    return conclude(attempt);
+  }
+
+  /** Takes note of the latest attempt as the result of a search. */
+  private Optional<Attempt> conclude(Attempt attempt) {
+    Route route = attempt.route();
     if (!add(attempt)) {
       failures.merge(
           route,
-          attempt,
-          (old, next) -> RequestSearch.PROGRESS.compare(old, next) > 0 ? old : next);
+          application.hasGivenUp(route) ? application.resend(attempt, attempt.client()) : attempt,
+          (old, next) ->
+              RequestSearch.PROGRESS.compare(old, next) > 0 && !application.hasGivenUp(route)
+                  ? old
+                  : next);
       return Optional.empty();
     }
     unreached.remove(route);
     successes.add(attempt);
-    Consumer<Attempt> keep =
-        variant -> {
-          // Another choice may be the one that a later request needs, as an approval is.
-          if (add(variant) && variant.inserted().isEmpty()) {
-            successes.add(variant);
-          }
-        };
-    new RequestVariants(application, attempt, keep).send(logins.clients());
+    if (!route.isTriggeredBy(Trigger.SCHEDULE)) {
+      paths.add(attempt.recorded().path());
+      planRivals(attempt).varyValues(variant -> addVariant(variant, attempt));
+    }
     return Optional.of(attempt);
+  }
+
+  private RivalSearch planRivals(Attempt attempt) {
+    State state = application.state();
+    RivalSearch rivals =
+        new RivalSearch(application, attempt, clientsOf(attempt.route()), List.copyOf(kept));
+    rivalSearches.add(() -> {
+      application.returnTo(state);
+      return rivals.varyRows();
+    });
+    return rivals;
+  }
+
+  private void addVariant(Attempt variant, Attempt original) {
+    // A variant that only leaves out some of the work needs no trials of its own.
+    boolean differs =
+        !variant.response().writes().equals(original.response().writes())
+            || !original.recorded().statements().containsAll(variant.recorded().statements());
+    if (differs && paths.add(variant.recorded().path())) {
+      add(variant);
+      planRivals(variant);
+    }
+    // Another choice may be the one that a later request needs, as an approval is.
+    if (variant.inserted().isEmpty()
+        && successes.getLast().equals(original)
+        && variant.rows().modified().equals(original.rows().modified())) {
+      successes.add(variant);
+    }
   }
 
   private boolean add(Attempt attempt) {
     if (attempt.changedRows()) {
-      calls.accept(Objects.requireNonNull(attempt.response().recorded()));
+      calls.accept(attempt.recorded());
+      notified.addAll(attempt.response().notified());
     }
     return attempt.changedRows();
+  }
+
+  private static boolean isApplied(Attempt attempt) {
+    Route route = attempt.route();
+    return !attempt.inserted().isEmpty()
+        && !route.method().equals("DELETE")
+        && !route.mentions(ENDS_SESSION)
+        && !route.isTriggeredBy(Trigger.SCHEDULE);
   }
 
   /** Keeps the rows that a request inserts: two of its client, and one of another client. */
   private void apply(Attempt attempt) {
     Route route = attempt.route();
-    if (attempt.inserted().isEmpty()
-        || route.method().equals("DELETE")
-        || route.mentions(ENDS_SESSION)
+    if (!isApplied(attempt)
         || (!filledTables.addAll(attempt.inserted()) && !attempt.updated().isEmpty())) {
       return;
     }
@@ -300,6 +481,7 @@ public final class RequestGenerator {
     if (goal.test(attempt)) {
       application.keep();
       logins.remember(attempt);
+      kept.add(attempt);
     }
     return goal.test(attempt);
   }
@@ -355,7 +537,7 @@ public final class RequestGenerator {
     List<String> accounts = logins.accountTables();
     List<String> empty =
         application.rows().tables().stream()
-            .filter(table -> HAS_JPA && table.rows().isEmpty())
+            .filter(table -> table.rows().isEmpty())
             .map(Dump.Table::name)
             .sorted(
                 Comparator.comparingInt(name ->
@@ -369,11 +551,25 @@ public final class RequestGenerator {
               .filter(route -> accounts.contains(table) || readBy(route).contains(table))
               .max(Comparator.comparingInt(route -> application.valuesFor(route).words().size()));
       if (reader.isPresent() && !application.isOutOfTime() && filledTables.add(table)) {
-        EntityRows.fill(application, table, reader.get());
+        fill(table, reader.get());
         return true;
       }
     }
     return false;
+  }
+
+  private void fill(String table, Route reader) {
+    if (HAS_JPA) {
+      application.insert(() -> EntityRows.fill(application, table, reader));
+    }
+    Attempt failure = failures.get(reader);
+    if (failure != null && application.rows().of(table).isEmpty()) {
+      application.rows().parentsOf(table).stream()
+          .filter(parent -> application.rows().of(parent).isEmpty() && filledTables.add(parent))
+          .toList()
+          .forEach(parent -> fill(parent, reader));
+      application.insert(() -> new SchemaRows(application, failure).fill(table));
+    }
   }
 
   private Entry.NotGenerated explain(Route route) {
@@ -391,6 +587,8 @@ public final class RequestGenerator {
         best.response().reply().summary(),
         best.response().objection());
     return new Entry.NotGenerated(
-        route.name(), "generated requests " + application.summaryOf(best.response()));
+        route.name(),
+        (route.bean().isEmpty() ? "generated requests " : "generated calls ")
+            + application.summaryOf(best.response()));
   }
 }

@@ -1,8 +1,8 @@
 package dev.synod.junit.hunt.generate;
 
-import dev.synod.junit.hunt.generate.LiveApplication.Attempt;
 import dev.synod.junit.hunt.generate.RequestDraft.Decision;
 import dev.synod.junit.hunt.generate.RequestDraft.Subject;
+import dev.synod.junit.hunt.rows.TableAccess;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class RequestSearch {
 
-  private record Change(Decision decision, int option, int distance) {}
+  private record Change(Decision decision, Choices result, int distance) {}
 
   /**
    * An attempt with its remaining changes.
@@ -60,13 +60,16 @@ final class RequestSearch {
     consider(attempt, blamed(attempt), 0);
     for (int left = limit - 1; !goal.test(attempt); ) {
       Optional<Lead> best = furthest(leads.stream().filter(each -> each.changes().hasNext()));
-      if (best.isEmpty() || left <= 0 || application.isOutOfTime()) {
+      if (best.isEmpty()
+          || left <= 0
+          || application.isOutOfTime()
+          || application.hasGivenUp(route)) {
         return furthest(leads.stream()).orElseThrow().attempt();
       }
       Lead lead = best.get();
       Change change = lead.changes().next();
       String name = change.decision().name();
-      Choices next = lead.attempt().choices().with(name, change.option());
+      Choices next = change.result();
       if (!tried.contains(next)) {
         boolean wasBlamed = lead.blamed().contains(name);
         left -= wasBlamed && name.equals(Choices.CLIENT) ? 0 : 1;
@@ -121,14 +124,45 @@ final class RequestSearch {
       decisions.addAll(attempt.draft().decisions());
     }
     decisions.add(new Decision(Choices.CLIENT, "", clients.size(), Subject.REQUEST));
-    List<Change> changes = new ArrayList<>();
+    if (attempt.response().isDenied()) {
+      // Only a request without some part, such as a file, may do without the other system.
+      decisions.removeIf(each -> each.subject() != Subject.STRUCTURE);
+    }
+    List<Change> changes = new ArrayList<>(ofMissedLookups(attempt));
     for (Decision each : decisions) {
       for (int step = 1; step < each.options(); step++) {
         int option = (attempt.choices().at(each.name()) + step) % each.options();
-        changes.add(new Change(each, option, distance(each, step, blamed.contains(each.name()))));
+        changes.add(
+            new Change(
+                each,
+                attempt.choices().with(each.name(), option),
+                distance(each, step, blamed.contains(each.name()))));
       }
     }
     changes.sort(Comparator.comparingInt(Change::distance));
+    return changes;
+  }
+
+  /** If the last query that found no row has looked for a field, the field takes a stored value. */
+  private List<Change> ofMissedLookups(Attempt attempt) {
+    List<Change> changes = new ArrayList<>();
+    for (TableAccess lookup : attempt.response().rows().accesses().reversed()) {
+      if (changes.isEmpty()
+          && lookup.findsNothing()
+          && !application.rows().of(lookup.table()).isEmpty()) {
+        lookup
+            .condition()
+            .forEach((column, values) -> {
+              KnownRows.Referent referent = new KnownRows.Referent(lookup.table(), column, 0);
+              attempt
+                  .draft()
+                  .senders(values)
+                  .forEach(each ->
+                      changes.add(
+                          new Change(each, attempt.choices().with(each.name(), referent), -1)));
+            });
+      }
+    }
     return changes;
   }
 

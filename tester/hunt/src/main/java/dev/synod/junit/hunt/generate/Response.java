@@ -2,11 +2,13 @@ package dev.synod.junit.hunt.generate;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Dispatcher;
+import dev.synod.junit.hunt.call.Invocation;
 import dev.synod.junit.hunt.call.Recorded;
-import dev.synod.junit.hunt.call.Visit;
+import dev.synod.junit.hunt.rows.RowUse;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Value;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +32,36 @@ import org.springframework.web.servlet.HandlerMapping;
 /**
  * What the application did with a generated request.
  *
+ * @param exchange null for the call of a bean, and for a request that did not end
  * @param recorded null if the request reached neither a database nor another system
  * @param blocked what the isolation has kept the request from doing
+ * @param failure a {@link Overdue} if the call did not end
+ * @param notified the listeners that the events of the call have reached
  */
 @Internal
 public record Response(
-    Dispatcher.Exchange exchange, @Nullable Recorded recorded, List<String> blocked) {
+    Dispatcher.@Nullable Exchange exchange,
+    @Nullable Recorded recorded,
+    List<String> blocked,
+    Reply reply,
+    @Nullable Throwable failure,
+    List<String> notified) {
+
+  /** Creates the response to an HTTP request that has published no event. */
+  public Response(Dispatcher.Exchange exchange, @Nullable Recorded recorded, List<String> blocked) {
+    this(exchange, recorded, blocked, exchange.reply(), exchange.failure(), List.of());
+  }
+
+  /** A call has missed its deadline. The stack trace is that of the call. */
+  public static final class Overdue extends Exception {
+    private static final long serialVersionUID = 1;
+
+    /** Describes a thread that has been busy for some time. */
+    public Overdue(Thread thread, Duration elapsed) {
+      super("were abandoned after " + elapsed.toSeconds() + " s");
+      setStackTrace(thread.getStackTrace());
+    }
+  }
 
   /** How far a request has come, in ascending order. */
   enum Progress {
@@ -46,8 +72,40 @@ public record Response(
     HANDLED
   }
 
-  Reply reply() {
-    return exchange.reply();
+  RowUse rows() {
+    return recorded == null ? RowUse.NONE : recorded.rows();
+  }
+
+  boolean hasEffects() {
+    return recorded != null && recorded.partners().hasEffects();
+  }
+
+  /** Returns whether the call has failed after the isolation refused one of its actions. */
+  boolean isDenied() {
+    return !blocked.isEmpty() && !reply.succeeded();
+  }
+
+  /**
+   * Returns whether a filter, an interceptor or a missing session has kept a request from its work.
+   *
+   * @param usesSession whether the code of the handler reads the session
+   */
+  boolean isBlocked(boolean usesSession) {
+    if (exchange == null) {
+      return false;
+    }
+    boolean lacksAttribute =
+        failure != null && failure.getClass() == ServletRequestBindingException.class;
+    return progress() == Progress.STOPPED_BY_FILTER
+        || lacksAttribute
+        || (statements() == 0
+            && (progress() == Progress.FORBIDDEN
+                ? failure == null || usesSession
+                : progress() == Progress.HANDLED && usesSession));
+  }
+
+  private Optional<MvcResult> result() {
+    return Optional.ofNullable(exchange == null ? null : exchange.result());
   }
 
   int statements() {
@@ -63,8 +121,11 @@ public record Response(
   }
 
   Progress progress() {
-    Throwable failure = exchange.failure();
-    if (exchange.request().getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE) == null) {
+
+    if (exchange == null) {
+      return Progress.HANDLED;
+    } else if (exchange.request().getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE)
+        == null) {
       return Progress.STOPPED_BY_FILTER;
     } else if (failure instanceof HttpMessageConversionException
         || failure instanceof TypeMismatchException
@@ -82,10 +143,13 @@ public record Response(
 
   /** Returns the fields that validation has rejected, also in a form that is shown again. */
   private List<String> rejectedFields() {
+    if (exchange == null) {
+      return List.of();
+    }
     Stream<Object> model =
-        Optional.ofNullable(exchange.result()).map(MvcResult::getModelAndView).stream()
+        result().map(MvcResult::getModelAndView).stream()
             .flatMap(view -> view.getModel().values().stream());
-    return Stream.concat(Stream.ofNullable(exchange.failure()), model)
+    return Stream.concat(Stream.ofNullable(failure), model)
         .flatMap(each ->
             each instanceof Errors errors ? errors.getFieldErrors().stream() : Stream.empty())
         .map(FieldError::getField)
@@ -96,7 +160,7 @@ public record Response(
 
   /** Returns the application's objection, which may quote its data. */
   String objection() {
-    Throwable failure = exchange.failure();
+
     if (!rejectedFields().isEmpty()) {
       return String.join(" ", rejectedFields());
     } else if (failure == null) {
@@ -113,7 +177,7 @@ public record Response(
 
   /** Describes the result without any of the application's data. */
   String summary(Predicate<String> isOwnClass) {
-    Throwable failure = exchange.failure();
+
     if (!blocked.isEmpty()) {
       return "were denied " + blocked.getFirst();
     } else if (!rejectedFields().isEmpty()) {
@@ -121,26 +185,39 @@ public record Response(
     } else if (failure == null && progress() == Progress.STOPPED_BY_FILTER) {
       return "got " + reply().summary() + " before they reached the handler";
     } else if (failure == null) {
-      return "got " + reply().summary() + (reply().succeeded() ? ", and changed no row" : "");
+      return (exchange == null ? "" : "got ")
+          + reply().summary()
+          + (reply().succeeded() ? ", and changed no row" : "");
     }
     Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-    return "ended in "
-        + cause.getClass().getSimpleName()
-        + Arrays.stream(cause.getStackTrace())
-            .takeWhile(frame -> !frame.getClassName().endsWith(".DispatcherServlet"))
-            .filter(frame -> frame.getLineNumber() > 0 && isOwnClass.test(frame.getClassName()))
+    return (cause instanceof Overdue
+            ? cause.getMessage()
+            : "ended in " + cause.getClass().getSimpleName())
+        + frames(isOwnClass).stream()
             .findFirst()
             .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
             .orElse("");
   }
 
+  /** Returns the application's frames at the failure, the innermost first. */
+  List<StackTraceElement> frames(Predicate<String> isOwnClass) {
+    return Optional.ofNullable(failure).stream()
+        .flatMap(
+            each -> Arrays.stream(NestedExceptionUtils.getMostSpecificCause(each).getStackTrace()))
+        .takeWhile(frame ->
+            !frame.getClassName().endsWith(".DispatcherServlet")
+                && !frame.getClassName().equals(Invocation.class.getName()))
+        .filter(frame -> frame.getLineNumber() > 0 && isOwnClass.test(frame.getClassName()))
+        .toList();
+  }
+
   Optional<String> header(String name) {
-    return Optional.ofNullable(exchange.result()).map(each -> each.getResponse().getHeader(name));
+    return result().map(each -> each.getResponse().getHeader(name));
   }
 
   Map<String, String> cookies() {
     Map<String, String> cookies = new TreeMap<>();
-    Stream.ofNullable(exchange.result())
+    result().stream()
         .flatMap(each -> Arrays.stream(each.getResponse().getCookies()))
         .filter(each -> StringUtils.hasText(each.getValue()))
         .forEach(each -> cookies.put(each.getName(), each.getValue()));
@@ -148,6 +225,6 @@ public record Response(
   }
 
   Map<String, Object> session() {
-    return Visit.sessionOf(exchange.request());
+    return exchange == null ? Map.of() : exchange.session();
   }
 }

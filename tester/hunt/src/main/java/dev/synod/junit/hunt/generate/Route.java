@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.generate;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.generate.Shape.Property;
 import dev.synod.junit.hunt.result.Operation.Input;
 import dev.synod.junit.hunt.result.Operation.Source;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 
-/** An endpoint, with the parameters that a request has to supply. */
+/** An endpoint or a method of a bean, with the parameters that a request has to supply. */
 @Internal
 public final class Route {
 
@@ -35,6 +36,8 @@ public final class Route {
   private final @Nullable Method handler;
   private final List<Parameter> parameters;
   private final Conditions conditions;
+  private final @Nullable BeanMethod bean;
+  private final @Nullable Route bypassed;
 
   /**
    * What a mapping demands of a request besides its method and path.
@@ -75,12 +78,35 @@ public final class Route {
     this.path = path;
     this.handler = handler;
     this.conditions = conditions;
+    this.bean = null;
+    this.bypassed = null;
     // The variables come first and in the order of the path, so that parents precede children.
     this.parameters =
         Stream.concat(
                 VARIABLE.matcher(path).results().map(each -> variable(each.group(1), declared)),
                 declared.stream().filter(each -> each.source() != Source.PATH))
             .toList();
+  }
+
+  private Route(BeanMethod bean, @Nullable Route bypassed) {
+    this.name = bean.name();
+    this.method = bypassed == null ? "" : bypassed.method;
+    this.path = bypassed == null ? "" : bypassed.path;
+    this.handler = bean.method();
+    this.conditions = Conditions.NONE;
+    this.parameters = BeanArguments.parametersOf(bean);
+    this.bean = bean;
+    this.bypassed = bypassed;
+  }
+
+  /** Returns the route of a listener or a job. */
+  public static Route of(BeanMethod bean) {
+    return new Route(bean, null);
+  }
+
+  /** Returns the route that calls a method behind this endpoint. */
+  Route bypassedBy(BeanMethod service) {
+    return new Route(service, this);
   }
 
   /** A variable may be bound elsewhere, as in a {@code @ModelAttribute} method. */
@@ -148,7 +174,22 @@ public final class Route {
     return path;
   }
 
-  Optional<Method> handler() {
+  /** Returns the method that is called without a request. */
+  public Optional<BeanMethod> bean() {
+    return Optional.ofNullable(bean);
+  }
+
+  /** Returns the endpoint for which this route stands in. */
+  public Optional<Route> bypassed() {
+    return Optional.ofNullable(bypassed);
+  }
+
+  boolean isTriggeredBy(BeanMethod.Trigger trigger) {
+    return bean != null && bean.trigger() == trigger;
+  }
+
+  /** Returns the method that handles the route. */
+  public Optional<Method> handler() {
     return Optional.ofNullable(handler);
   }
 

@@ -5,6 +5,7 @@ import com.github.curiousoddman.rgxgen.config.RgxGenOption;
 import com.github.curiousoddman.rgxgen.config.RgxGenProperties;
 import dev.synod.junit.outcome.Value;
 import dev.synod.junit.outcome.Words;
+import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -17,12 +18,18 @@ import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Makes up the values of a field from its type, constraints and name, the most likely first.
@@ -40,10 +47,7 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
 
   /** A quantity from which later requests take a part. */
   private static final Pattern SUPPLY =
-      Pattern.compile("stock|balance|copies|available|initial|inventory");
-
-  /** A limit, which a few repetitions of a request should reach. */
-  private static final Pattern LIMIT = Pattern.compile("capacity|limit|max");
+      Pattern.compile("stock|balance|copies|available|initial|inventory|capacity|limit|max");
 
   private static final Pattern END =
       Pattern.compile(
@@ -92,7 +96,7 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
         SUPPLY.matcher(name).find()
             || (name.matches(".*(quantity|qty|count|seats)")
                 && siblings.matches(".*(name|title).*"));
-    int quantity = LIMIT.matcher(name).find() ? 10 : supply ? 100 : 2;
+    int quantity = supply ? 100 : 2;
     int first = name.endsWith("year") ? today.getYear() - 1 : quantity;
     return Stream.of(first, first + 1, 1, 30 + serial, 100, 1_000, 100_000, 0)
         .<Value>map(each -> new Value.Decimal(constraints.clamp(BigDecimal.valueOf(each))))
@@ -245,5 +249,19 @@ record ScalarValues(int serial, LocalDate today, List<String> words) {
         .flatMap(
             time -> format.contains("d") ? Stream.of(time) : Stream.of(time, time.plusHours(2)))
         .map(time -> formatter.format(time.atZone(ZoneOffset.UTC)));
+  }
+
+  /** Returns the Java value of a generated text. */
+  static @Nullable Object convert(String text, Class<?> type) {
+    if (Date.class.isAssignableFrom(type)) {
+      long millis = LocalDate.parse(text.substring(0, 10)).toEpochDay() * 86_400_000L;
+      return BeanUtils.instantiateClass(
+          Objects.requireNonNull(ClassUtils.getConstructorIfAvailable(type, long.class)), millis);
+    }
+    Method parse = ClassUtils.getStaticMethod(type, "parse", CharSequence.class);
+    if (parse != null) {
+      return ReflectionUtils.invokeMethod(parse, null, text);
+    }
+    return type.isArray() ? null : DefaultConversionService.getSharedInstance().convert(text, type);
   }
 }

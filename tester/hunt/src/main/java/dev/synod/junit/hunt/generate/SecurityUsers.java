@@ -1,6 +1,6 @@
 package dev.synod.junit.hunt.generate;
 
-import dev.synod.junit.hunt.generate.KnownRows.Row;
+import dev.synod.junit.hunt.rows.StoredRow;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -60,7 +60,7 @@ final class SecurityUsers {
   }
 
   /** Returns a client with Basic authentication, or with the user that a form login would load. */
-  Optional<Client> withOwnRoles(Row account) {
+  Optional<Client> withOwnRoles(StoredRow account) {
     return load(account)
         .map(user -> {
           if (!filters.contains("BasicAuthenticationFilter")) {
@@ -76,7 +76,7 @@ final class SecurityUsers {
   }
 
   /** Returns clients with every role that the application checks, which no registration grants. */
-  List<Client> withAllRoles(@Nullable Row account) {
+  List<Client> withAllRoles(@Nullable StoredRow account) {
     Optional<UserDetails> stored = Optional.ofNullable(account).flatMap(this::load);
     String name =
         stored
@@ -92,11 +92,11 @@ final class SecurityUsers {
   }
 
   private static Client attached(
-      @Nullable Row account, UserDetails user, Collection<? extends GrantedAuthority> roles) {
+      @Nullable StoredRow account, UserDetails user, Collection<? extends GrantedAuthority> roles) {
     return Client.of(account, null, new UsernamePasswordAuthenticationToken(user, null, roles));
   }
 
-  private Optional<UserDetails> load(Row account) {
+  private Optional<UserDetails> load(StoredRow account) {
     for (UserDetailsService users : context.getBeanProvider(UserDetailsService.class)) {
       for (String name : namesOf(account).toList()) {
         try {
@@ -114,7 +114,7 @@ final class SecurityUsers {
   }
 
   /** Returns the values of an account, beginning with the usual login names. */
-  private static Stream<String> namesOf(Row account) {
+  private static Stream<String> namesOf(StoredRow account) {
     return account.values().entrySet().stream()
         .filter(each -> !each.getValue().isEmpty())
         .sorted(Comparator.comparing(each -> !each.getKey().matches("user_?name|login|e?mail")))

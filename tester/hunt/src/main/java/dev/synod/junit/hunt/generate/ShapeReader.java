@@ -42,7 +42,18 @@ record ShapeReader(Naming naming, List<String> mapKeys) {
   private static final int MAX_DEPTH = 4;
   private static final Pattern ENVELOPE =
       Pattern.compile(
-          ".*\\.(Optional|JsonNullable|ConsumerRecord|messaging\\.Message|http\\.\\w+Entity|Mono)");
+          ".*\\.(Optional|JsonNullable|ConsumerRecord|(messaging|amqp\\.core)\\.Message"
+              + "|http\\.\\w+Entity|Mono)");
+
+  static boolean isEnvelope(Class<?> type) {
+    return ENVELOPE.matcher(type.getName()).matches();
+  }
+
+  static ResolvableType contentOf(ResolvableType envelope) {
+    return envelope.hasGenerics()
+        ? envelope.getGeneric(envelope.getGenerics().length - 1)
+        : ResolvableType.forClass(byte[].class);
+  }
 
   Shape read(ResolvableType type) {
     return read(type, List.of());
@@ -50,8 +61,8 @@ record ShapeReader(Naming naming, List<String> mapKeys) {
 
   private Shape read(ResolvableType type, List<Class<?>> enclosing) {
     Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
-    if (ENVELOPE.matcher(raw.getName()).matches()) {
-      return read(type.getGeneric(Math.max(type.getGenerics().length - 1, 0)), enclosing);
+    if (isEnvelope(raw)) {
+      return read(contentOf(type), enclosing);
     }
     if (raw.getName().matches(".*\\.(MultipartFile|http\\.Part)")) {
       return new Shape.Upload();

@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.launch;
 
 import dev.synod.agent.hooks.DriverHooks;
 import dev.synod.core.api.Internal;
+import dev.synod.junit.escape.OwnCode;
 import dev.synod.junit.hunt.Hunt;
 import dev.synod.junit.hunt.record.Session;
 import dev.synod.junit.spring.Isolation;
@@ -128,7 +129,7 @@ public final class Launch {
       } catch (Exception | LinkageError failure) {
         log(failure);
         spring.getTestContext().markApplicationContextDirty(null);
-        if (attempt < MOST_ATTEMPTS && SETTINGS.learn(failure)) {
+        if (attempt < MOST_ATTEMPTS && SETTINGS.learn(failure, new OwnCode(test, List.of())::has)) {
           DATABASES.discard();
           continue;
         }

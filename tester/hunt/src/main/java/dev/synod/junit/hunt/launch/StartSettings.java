@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +47,7 @@ final class StartSettings {
   private final DisposableDatabases databases;
   private final boolean hasOwnH2;
   private final GeneratedValues generated = new GeneratedValues();
+  private final StubbedBeans stubs = new StubbedBeans();
   private final Map<String, Object> overrides = new ConcurrentSkipListMap<>();
   private final Set<String> urlProperties = new TreeSet<>();
   private ConfigurableEnvironment environment = new StandardEnvironment();
@@ -99,6 +101,7 @@ final class StartSettings {
   }
 
   void applyTo(GenericApplicationContext context) {
+    context.addBeanFactoryPostProcessor(stubs::applyTo);
     context
         .getDefaultListableBeanFactory()
         .setAutowireCandidateResolver(generated.resolver(context.getEnvironment()));
@@ -211,7 +214,7 @@ final class StartSettings {
   }
 
   /** Corrects what has made a start fail, and returns whether another attempt would differ. */
-  boolean learn(Throwable failure) {
+  boolean learn(Throwable failure, Predicate<Class<?>> isOwn) {
     Map<String, Object> before = all();
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       generated.learn(cause, environment);
@@ -226,7 +229,7 @@ final class StartSettings {
       }
     }
     adaptDialect();
-    return !all().equals(before);
+    return !all().equals(before) || stubs.learn(failure, isOwn);
   }
 
   Map<String, Object> all() {
@@ -260,6 +263,7 @@ final class StartSettings {
       notes.add(
           "Values were generated for " + String.join(", ", generated.values().keySet()) + ".");
     }
+    notes.addAll(stubs.notes());
     return notes;
   }
 }

@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Suspect;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.hunt.rows.RowUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A trial that has yet to be made, with the ways in which it might be arranged. */
 @Internal
@@ -19,12 +19,12 @@ public final class Candidate {
 
   /** How likely a kind of trial is to find a fault, beginning with the most likely. */
   public enum Priority {
-    /** A call and its own repetition. */
+    /** Two calls of one operation. */
     REPETITION,
+    /** Two operations write a row that one of them has read, so that one may undo the other. */
+    UPDATERS,
     /** A fault in a call that writes several tables. */
     FAULT_BETWEEN_WRITES,
-    /** Two writers of one table that both update rows, so that one may undo the other. */
-    UPDATERS,
     WRITERS_OF_ONE_TABLE,
     FAULT,
     REPETITION_ON_TWO_INSTANCES,
@@ -33,9 +33,16 @@ public final class Candidate {
     PAIR_ON_TWO_INSTANCES
   }
 
-  /** Within a priority, calls that change existing rows or several tables have more faults. */
+  /**
+   * Within a priority, calls that read what they then write come first, and then those that share
+   * the fewest rows, because a further shared row can hide a race.
+   */
   public static final Comparator<Candidate> MOST_PROMISING_FIRST =
-      Comparator.comparing(Candidate::priority).thenComparingInt(each -> -each.changes);
+      Comparator.comparing(Candidate::priority)
+          .thenComparing(each -> !each.contested)
+          .thenComparingInt(each -> each.further)
+          .thenComparingInt(each -> each.shared)
+          .thenComparingInt(each -> -each.changes);
 
   /** Each arrangement that fails costs a few runs. */
   private static final int MOST_ARRANGEMENTS = 6;
@@ -46,7 +53,12 @@ public final class Candidate {
   private final boolean speculative;
   private final List<Script> ofOneTest = new ArrayList<>();
   private final List<Supplier<Script>> ofTwoTests = new ArrayList<>();
-  private @Nullable String omission;
+
+  /** How many races of the same operation are to be tried before this one. */
+  private int further;
+
+  private boolean contested;
+  private int shared;
   private int changes;
 
   Candidate(String key, Priority priority, Trial trial, boolean speculative) {
@@ -57,6 +69,10 @@ public final class Candidate {
   }
 
   void add(Script arrangement) {
+    RowUse one = arrangement.sources().getFirst().rows();
+    RowUse other = arrangement.sources().getLast().rows();
+    contested = one.isContested() || other.isContested();
+    shared = trial.kind() == Trial.Kind.RACE ? one.overlapWith(other).size() : 0;
     changes =
         arrangement.sources().stream()
             .mapToInt(each -> each.writes().size() + (Traits.updates(each) ? 1 : 0))
@@ -72,13 +88,19 @@ public final class Candidate {
     }
   }
 
-  void leaveOut(String reason) {
-    omission = reason;
+  void placeAfter(int races) {
+    further = races;
   }
 
-  /** Returns why it is not worth making, if that is so. */
+  /**
+   * Returns nothing.
+   *
+   * @deprecated a trial that is not worth making is no longer planned
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The library has no Error Prone annotations.
   public Optional<String> omission() {
-    return Optional.ofNullable(omission);
+    return Optional.empty();
   }
 
   /**
@@ -86,7 +108,7 @@ public final class Candidate {
    * own repetition there. A pair does so only if the instances may make a difference.
    */
   public Optional<Candidate> onTwoInstances(Script script, boolean mayDiffer) {
-    if (priority != Priority.REPETITION && !mayDiffer) {
+    if ((priority != Priority.REPETITION || further > 0) && !mayDiffer) {
       return Optional.empty();
     }
     Priority next =

@@ -3,6 +3,7 @@ package dev.synod.junit.hunt.plan;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Secrets;
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.jdbc.Dump;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,15 +13,16 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Moves a call from the rows of its own test to those of another call.
  *
- * <p>In each table that both calls use, the row that a call concerns is the one that shares the
- * most identifying values with it. Each identifying value of the guest's row is then replaced with
- * that of the same column in the host's row. Other values stay, so that the guest still asks for
- * its own change. A stored hash cannot be reversed, so tokens and passwords are taken from the
- * host's fields of the same name.
+ * <p>In each table that both calls use, the row that a call concerns is the one that its SQL
+ * selects, or else the one that shares the most identifying values with it. Each identifying value
+ * of the guest's row is then replaced with that of the same column in the host's row. Other values
+ * stay, so that the guest still asks for its own change. A stored hash cannot be reversed, so
+ * tokens and passwords are taken from the host's fields of the same name.
  */
 final class Move {
 
@@ -32,12 +34,7 @@ final class Move {
       for (Dump.Table to : tables(host)) {
         if (from.name().equals(to.name()) && from.columns().equals(to.columns())) {
           values.putAll(
-              replacements(
-                  from,
-                  Set.copyOf(guest.call().values()),
-                  to,
-                  Set.copyOf(host.call().values()),
-                  values.keySet()));
+              replacements(from, rowOf(from, guest), to, rowOf(to, host), values.keySet()));
         }
       }
     }
@@ -53,6 +50,17 @@ final class Move {
             secrets.getOrDefault(field.name(), values.getOrDefault(field.value(), field.value())));
   }
 
+  private static OptionalInt rowOf(Dump.Table table, Recorded recorded) {
+    return Stream.concat(recorded.rows().modified().stream(), recorded.rows().located().stream())
+        .filter(row -> row.table().equals(table.name()))
+        .findFirst()
+        .map(row ->
+            IntStream.range(0, table.rows().size())
+                .filter(at -> row.equals(new StoredRow(table, table.rows().get(at))))
+                .findFirst())
+        .orElseGet(() -> row(table, Set.copyOf(recorded.call().values())));
+  }
+
   /** Returns the tables that a call uses, beginning with those that it writes. */
   private static List<Dump.Table> tables(Recorded recorded) {
     return recorded.before().databases().stream()
@@ -65,14 +73,14 @@ final class Move {
 
   /** Returns the new value for each of the guest's that is not in {@code settled}. */
   static Map<String, String> replacements(
-      Dump.Table from, Set<String> guest, Dump.Table to, Set<String> host, Set<String> settled) {
+      Dump.Table from, OptionalInt own, Dump.Table to, OptionalInt host, Set<String> settled) {
     Map<String, String> values = new HashMap<>();
-    OptionalInt own = row(from, guest);
+
     if (own.isEmpty() || to.rows().isEmpty()) {
       return values;
     }
     // A test's own rows come after those of the migrations.
-    int target = row(to, host).orElse(to.rows().size() - 1);
+    int target = host.orElse(to.rows().size() - 1);
     for (int column = 0; column < from.columns().size(); column++) {
       String old = from.rows().get(own.getAsInt()).get(column);
       String next = to.rows().get(target).get(column);
@@ -83,7 +91,7 @@ final class Move {
     return values;
   }
 
-  private static OptionalInt row(Dump.Table table, Set<String> values) {
+  static OptionalInt row(Dump.Table table, Set<String> values) {
     int[] columns =
         IntStream.range(0, table.columns().size()).filter(at -> identifies(table, at)).toArray();
     OptionalInt best = OptionalInt.empty();

@@ -5,11 +5,15 @@ import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.plan.Candidate.Priority;
 import dev.synod.junit.hunt.result.Trial;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +24,9 @@ import java.util.stream.Stream;
  * Derives trials from the calls of one application context, as they are recorded.
  *
  * <p>Tests make the same few calls over and over, so there is one trial for each path through an
- * operation, and one for each two paths that conflict. Two calls of one test are the better pair,
- * because they concern the same rows. A call of another test has to be moved to these rows first.
+ * operation, and one for each two paths that conflict in a row, or in a condition and an insert.
+ * Two calls of one test are the better pair, because they concern the same rows. A call of another
+ * test has to be moved to these rows first.
  */
 @Internal
 public final class Planner {
@@ -30,12 +35,14 @@ public final class Planner {
   private static final int MOST_CALLS_OF_PATH = 3;
 
   private static final String GENERATED = " generated";
+  private static final String MOVED = "moved ";
 
   private final Map<String, Candidate> candidates = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>();
   private final Map<String, Recorded> writers = new LinkedHashMap<>();
   private final List<Recorded> ofTest = new ArrayList<>();
-  private final CommonTables common = new CommonTables();
+  private final Set<List<String>> unshared = new LinkedHashSet<>();
+  private final Map<String, Integer> furtherRaces = new HashMap<>();
 
   /** Adds the trials of a call, and those of its pairs with earlier calls. */
   public void add(Recorded call) {
@@ -43,7 +50,7 @@ public final class Planner {
       ofTest.clear();
     }
     String path = Traits.path(call);
-    common.add(call);
+
     if (Traits.writes(call)) {
       addAlone(call);
       for (Recorded other : writers.values()) {
@@ -67,20 +74,36 @@ public final class Planner {
 
   /** Adds the race of a call with itself, even if its path has such a trial in another state. */
   public void addRepetition(Recorded recorded) {
-    Call call = recorded.call();
-    Script twice = Scripts.race(recorded, recorded, call, List.of(List.of(call)));
-    offer(
-        "twice " + Traits.path(recorded) + " at " + recorded.before().time(),
-        Priority.REPETITION,
-        twice,
-        false);
+    addRace(recorded, recorded);
+  }
+
+  /** Adds a further race of two calls of one operation, from the state before the first. */
+  public void addRace(Recorded one, Recorded other) {
+    String path = Traits.path(one);
+    int number = furtherRaces.merge(path, 1, Integer::sum);
+    Script race =
+        Scripts.race(one, other, other.call(), List.of(List.of(one.call()), List.of(other.call())));
+    Candidate candidate =
+        candidate("race " + number + " of " + path, Priority.REPETITION, race.trial(), false);
+    candidate.add(race);
+    candidate.placeAfter(number);
+  }
+
+  /** Returns the names of each two operations whose calls have shared a table, but no row. */
+  public List<List<String>> unshared() {
+    return List.copyOf(unshared);
   }
 
   /** Returns the trials that have been added since the last call. */
   public List<Candidate> take() {
-    List<Candidate> fresh = List.copyOf(candidates.values());
-    common.thinOut(fresh);
     taken.addAll(candidates.keySet());
+    candidates
+        .keySet()
+        .removeIf(key ->
+            key.startsWith(MOVED)
+                && Stream.of(key, key.replace(GENERATED, ""))
+                    .anyMatch(each -> taken.contains(each.substring(MOVED.length()))));
+    List<Candidate> fresh = List.copyOf(candidates.values());
     candidates.clear();
     return fresh;
   }
@@ -105,10 +128,15 @@ public final class Planner {
     }
     Script twice = Scripts.race(recorded, recorded, call, List.of(List.of(call)));
     if (call instanceof JobCall job) {
-      // A scheduler does not start a job while it is running, but another instance's does.
-      Scripts.onTwoInstances(twice)
-          .filter(two -> job.runsOnEachInstance())
-          .ifPresent(two -> offer("twice " + path, Priority.REPETITION, two, false));
+      if (job.runsOnEachInstance()) {
+        JobScripts.of(recorded, job)
+            .forEach(each ->
+                offer(
+                    (each.isOneOccurrence() ? "once " : "twice ") + path,
+                    Priority.REPETITION,
+                    each,
+                    false));
+      }
     } else if (call.idempotencyKey().filter(key -> key.certain()).isEmpty()) {
       offer("twice " + path, Priority.REPETITION, twice, false);
     }
@@ -128,7 +156,11 @@ public final class Planner {
         || !(Traits.affects(earlier, later) || Traits.affects(later, earlier))) {
       return;
     }
-    String key = key(earlier, later) + variation(earlier, later);
+    String key = key(earlier, later) + (Traits.updateOtherFields(earlier, later) ? " in part" : "");
+    if (!earlier.rows().conflictsWith(later.rows())) {
+      addMoved(key, earlier, later);
+      return;
+    }
     Priority priority =
         Traits.writeSameTable(earlier, later) || !later.reply().succeeded()
             ? ofWriters(earlier, later)
@@ -150,17 +182,34 @@ public final class Planner {
   }
 
   /**
-   * Tells apart the pairs within one path that deserve trials of their own: two partial updates,
-   * and a generated request with each of its variants.
+   * Moves one of two calls that share no row to the rows of the other, if its values allow that.
    */
-  private String variation(Recorded earlier, Recorded later) {
-    String path = Traits.path(later);
-    List<Recorded> alike = ofTest.stream().filter(each -> Traits.path(each).equals(path)).toList();
-    if (Traits.updateOtherFields(earlier, later)) {
-      return " in part";
+  private void addMoved(String key, Recorded earlier, Recorded later) {
+    if (earlier.call().name().equals(later.call().name()) && Traits.askAlike(earlier, later)) {
+      return;
     }
-    boolean isOriginal = Trial.isGenerated(later.test()) && alike.indexOf(earlier) == 0;
-    return isOriginal && alike.size() > 1 ? " variant " + alike.size() : "";
+    noteUnshared(earlier, later);
+    if (later.reply().succeeded()
+        && (Traits.modifiesTableOf(earlier, later) || Traits.modifiesTableOf(later, earlier))) {
+      Priority priority =
+          Traits.writeSameTable(earlier, later)
+              ? Priority.WRITERS_OF_ONE_TABLE
+              : Priority.WRITER_AND_READER;
+      for (List<Recorded> pair : List.of(List.of(later, earlier), List.of(earlier, later))) {
+        try {
+          Script moved = across(pair.getFirst(), pair.getLast(), true);
+          if (Traits.nameOtherRows(pair.getLast().call(), moved.premises().getLast().getFirst())) {
+            offer(MOVED + key, priority, moved, true);
+          }
+        } catch (Uncopyable immovable) {
+          // The report lists the pair among those that share no row.
+        }
+      }
+    }
+  }
+
+  private void noteUnshared(Recorded one, Recorded other) {
+    unshared.add(Stream.of(one, other).map(each -> each.call().name()).sorted().toList());
   }
 
   /** The application may reject a cookie that it has yet to issue, so these are speculative. */
@@ -186,6 +235,12 @@ public final class Planner {
         || !Traits.writeSameTable(one, other)) {
       return;
     }
+    if (!one.rows().conflictsWith(other.rows())
+        && !Traits.mayMeetAfterMove(one, other)
+        && !Traits.mayMeetAfterMove(other, one)) {
+      noteUnshared(one, other);
+      return;
+    }
     Trial trial = Scripts.race(one, other, other.call(), List.of()).trial();
     Candidate candidate = candidate(key(one, other), ofWriters(one, other), trial, false);
     for (boolean moves : List.of(true, false)) {
@@ -195,9 +250,12 @@ public final class Planner {
   }
 
   private static Priority ofWriters(Recorded one, Recorded other) {
-    return Traits.updates(one) && Traits.updates(other)
-        ? Priority.UPDATERS
-        : Priority.WRITERS_OF_ONE_TABLE;
+    boolean contested =
+        !Collections.disjoint(one.rows().contested(), other.rows().modified())
+            || !Collections.disjoint(other.rows().contested(), one.rows().modified());
+    boolean movedUpdates =
+        !one.test().equals(other.test()) && Traits.updates(one) && Traits.updates(other);
+    return contested || movedUpdates ? Priority.UPDATERS : Priority.WRITERS_OF_ONE_TABLE;
   }
 
   private static Script across(Recorded host, Recorded guest, boolean moves) {

@@ -34,6 +34,9 @@ public record Script(
   /** See {@link #FIRST}. */
   public static final String RETRY = "retry";
 
+  /** The names of the runs that two instances make for one occurrence of a job. */
+  public static final List<String> RUNS = List.of("run 1", "run 2");
+
   /** Jobs get this long to complete what a fault has interrupted. */
   public static final Duration RECOVERY = Duration.ofMinutes(15);
 
@@ -45,11 +48,19 @@ public record Script(
     return sources.getFirst();
   }
 
+  /**
+   * Returns whether its calls are the {@link #RUNS} of a job, of which only one may take effect.
+   */
+  public boolean isOneOccurrence() {
+    return steps.getFirst() instanceof Step.Start start && RUNS.contains(start.name());
+  }
+
   /** Returns the comparison at its end. */
   public Comparison comparison(List<String> ignored) {
     Comparison comparison = Comparison.standard().ignoring(ignored.toArray(String[]::new));
     return switch (trial.kind()) {
-      case RACE -> comparison;
+      case RACE ->
+          isOneOccurrence() ? comparison.once(RUNS.getFirst(), RUNS.getLast()) : comparison;
       case CRASH, REDELIVERY -> comparison.includingFaults().after(RECOVERY);
       case RETRY -> comparison.once(FIRST, RETRY);
       case REFUSAL -> comparison.failuresLeaveNothing();

@@ -4,9 +4,11 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.Secrets;
 import dev.synod.junit.hunt.call.ServiceCall;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.rows.StoredRow;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +35,9 @@ public final class Traits {
 
   /** Returns whether the call is that of a listener, for an event that the test has published. */
   public static boolean isPublishedEvent(Recorded recorded) {
-    return recorded.call() instanceof ServiceCall call && call.published();
+    return recorded.call() instanceof ServiceCall call
+        && call.published()
+        && !call.invocation().publishes();
   }
 
   /** Whether a listener had only the transaction of its publisher, which a trial lacks. */
@@ -117,12 +121,33 @@ public final class Traits {
         && Choices.of(one).equals(Choices.of(other));
   }
 
+  /** Whether two versions of a call differ in more than their credentials. */
+  static boolean nameOtherRows(Call one, Call other) {
+    List<Call.Field> fields = contentOf(other);
+    return contentOf(one).stream()
+        .anyMatch(each -> !Secrets.isSecret(each.name()) && !fields.contains(each));
+  }
+
+  private static List<Call.Field> contentOf(Call call) {
+    return call instanceof EndpointCall request ? request.contentFields() : call.fields();
+  }
+
   private static Set<String> fieldNames(Recorded recorded) {
-    List<Call.Field> fields =
-        recorded.call() instanceof EndpointCall request
-            ? request.contentFields()
-            : recorded.call().fields();
-    return fields.stream().map(Call.Field::name).collect(Collectors.toSet());
+    return contentOf(recorded.call()).stream().map(Call.Field::name).collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether the first call modifies a row of a table in which the second selects particular rows.
+   */
+  static boolean modifiesTableOf(Recorded writer, Recorded other) {
+    Set<String> tables =
+        writer.rows().modified().stream().map(StoredRow::table).collect(Collectors.toSet());
+    return other.rows().located().stream().map(StoredRow::table).anyMatch(tables::contains);
+  }
+
+  /** Whether other values could make a write of the first call meet a condition of the second. */
+  static boolean mayMeetAfterMove(Recorded writer, Recorded other) {
+    return modifiesTableOf(writer, other) || writer.rows().mayInsertInto(other.rows());
   }
 
   static boolean writeSameTable(Recorded one, Recorded other) {
@@ -131,6 +156,6 @@ public final class Traits {
 
   /** Returns a text that is equal for calls that take the same path through an operation. */
   static String path(Recorded recorded) {
-    return recorded.call().name() + use(recorded) + recorded.reads() + recorded.writes();
+    return recorded.path() + use(recorded);
   }
 }

@@ -106,7 +106,7 @@ final class BeanCalls {
         });
   }
 
-  private Call callOf(Invocation invocation, boolean published) {
+  Call callOf(Invocation invocation, boolean published) {
     return switch (invocation.target().trigger()) {
       case MESSAGE ->
           new ListenerCall(

@@ -1,13 +1,8 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.Hunt;
-import dev.synod.junit.hunt.call.Dispatcher;
-import dev.synod.junit.hunt.call.EndpointCall;
-import dev.synod.junit.hunt.call.HttpContent;
 import dev.synod.junit.hunt.call.Recorded;
-import dev.synod.junit.hunt.call.Visit;
 import dev.synod.junit.hunt.generate.RequestGenerator;
-import dev.synod.junit.hunt.generate.Response;
 import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Trial;
@@ -16,16 +11,11 @@ import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.State;
-import dev.synod.junit.spring.ThreadContext;
-import dev.synod.junit.spring.http.Traffic;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.web.servlet.MvcResult;
 import org.springframework.web.context.WebApplicationContext;
 
 /**
@@ -36,34 +26,32 @@ final class GeneratedCalls {
 
   private static final String SUBJECT = Entry.Omitted.GENERATION;
 
-  /** In real time. An endpoint that streams events never completes its response. */
-  private static final Duration ASYNC_TIMEOUT = Duration.ofSeconds(2);
-
   private final RecordedContext context;
   private final Hunt hunt;
   private final String test;
-  private final Dispatcher dispatcher;
-
-  /** The facts about the latest request, which count only if the generator keeps the request. */
-  private final List<Entry> facts = new ArrayList<>();
 
   private GeneratedCalls(RecordedContext context, Hunt hunt, Class<?> testClass) {
     this.context = context;
     this.hunt = hunt;
     this.test = testClass.getName() + "#" + Trial.GENERATED;
-    this.dispatcher = Dispatcher.ofServer(context.wiring());
   }
 
   /** Generates requests, unless an equal context has done so or all endpoints are reached. */
   static void generate(RecordedContext context, Hunt hunt, Class<?> testClass) {
     ConfigurableApplicationContext beans = context.wiring().context();
-    if (!(beans instanceof WebApplicationContext) || context.application().obstacle().isPresent()) {
+    if (context.application().obstacle().isPresent()) {
       return;
     }
     try {
-      List<Endpoint> endpoints = Routes.of(beans, context.main());
+      List<Endpoint> endpoints =
+          RecordedContext.SERVLETS && beans instanceof WebApplicationContext
+              ? Routes.of(beans, context.main())
+              : List.of();
       List<Route> writes =
-          endpoints.stream().filter(Endpoint::mayWrite).map(Endpoint::route).toList();
+          Stream.concat(
+                  endpoints.stream().filter(Endpoint::mayWrite).map(Endpoint::route),
+                  context.operations().entryPoints().stream().map(Route::of))
+              .toList();
       List<Route> queries =
           endpoints.stream().filter(each -> !each.mayWrite()).map(Endpoint::route).toList();
       if (hunt.beginsGeneration(
@@ -100,19 +88,28 @@ final class GeneratedCalls {
               .max(Comparator.comparingLong(GeneratedCalls::tablesWithRows))
               .orElseThrow();
       application.restore(fullest, fullest.databases());
+      CallSender sender =
+          new CallSender(
+              context,
+              test,
+              isolation,
+              CallDeadline.within(endMillis - System.currentTimeMillis()));
+      Consumer<Recorded> keep =
+          call -> {
+            hunt.add(call);
+            sender.facts().forEach(hunt::add);
+          };
       var target =
           new RequestGenerator.Target(
               context.wiring().context(),
               context.main()::has,
-              (content, visit) -> send(content, visit, isolation),
-              () -> System.currentTimeMillis() >= endMillis);
+              sender::send,
+              () -> System.currentTimeMillis() >= endMillis,
+              sender);
       RequestGenerator.Result result =
-          migrations.enforce(gaps ->
-              new RequestGenerator(target, writes, hunt::suspects, this::keep).run(queries));
-      result.unreached().forEach(hunt::add);
-      declareUnreached(endpoints, result.unreached());
-      result.repetitions().forEach(hunt::addRepetition);
-      hunt.ignoreLogs(result.logTables());
+          migrations.enforce(
+              gaps -> new RequestGenerator(target, writes, hunt::suspects, keep).run(queries));
+      addToHunt(result, endpoints);
       if (target.isOutOfTime().getAsBoolean()) {
         Hunt.omitted(
             SUBJECT, "their share of the time ended before the search did; raise --time-limit");
@@ -121,10 +118,19 @@ final class GeneratedCalls {
       // The isolation ends last, because a job could otherwise send the generated rows of an
       // outbox.
       try (isolation) {
-        ThreadContext.EMPTY.bind(context.wiring().context());
+
         application.restore(ofTests, ofTests.databases());
       }
     }
+  }
+
+  private void addToHunt(RequestGenerator.Result result, List<Endpoint> endpoints) {
+    result.unreached().forEach(hunt::add);
+    declareUnreached(endpoints, result.unreached());
+    result.withoutWrite().forEach(name -> hunt.add(new Entry.NoWrite(name)));
+    result.races().forEach(race -> hunt.addRace(race.first(), race.second()));
+    result.repetitions().forEach(hunt::addRepetition);
+    hunt.ignoreLogs(result.logTables());
   }
 
   /** Makes the GET routes whose writes were not reached count against the reach. */
@@ -142,64 +148,5 @@ final class GeneratedCalls {
         .flatMap(dump -> dump.tables().stream())
         .filter(table -> !table.rows().isEmpty())
         .count();
-  }
-
-  private void keep(Recorded call) {
-    hunt.add(call);
-    facts.forEach(hunt::add);
-  }
-
-  private Response send(HttpContent content, Visit visit, Isolation isolation) {
-    TestRecording recording = new TestRecording(context, test);
-    if (!Recorder.begin(recording)) {
-      throw new IllegalStateException("a test is running concurrently");
-    }
-    facts.clear();
-    AttemptJournal journal = new AttemptJournal(new ArrayList<>(), facts);
-    Dispatcher.Exchange exchange;
-    try {
-      // A listener that is still busy with the previous request may have a call open.
-      OpenCall open = Objects.requireNonNull(recording.begin(test, TestRecording.Origin.TEST));
-      exchange = dispatcher.exchange(context.wiring().context(), content, visit, ASYNC_TIMEOUT);
-      MvcResult result = exchange.result();
-      OpenCall.Summary summary =
-          HttpRecording.summary(
-              Routes.takenBy(exchange.request(), context.wiring().context()),
-              content,
-              visit,
-              dispatcher,
-              exchange.reply(),
-              result == null ? List.of() : HttpRecording.headers(result.getResponse()));
-      open.end(() -> () -> summary);
-    } finally {
-      recording.end(journal);
-    }
-    Recorded recorded =
-        journal.calls().stream()
-            .filter(each -> each.call() instanceof EndpointCall)
-            .findFirst()
-            .orElse(null);
-    if (recorded != null) {
-      Traffic.adaptInventedResponse(recorded.partners().exchanges(), exchange.failure());
-    }
-    return new Response(exchange, recorded, isolation.takeBlocked());
-  }
-
-  private record AttemptJournal(List<Recorded> calls, List<Entry> facts) implements Journal {
-
-    @Override
-    public void add(Recorded call) {
-      calls.add(call);
-    }
-
-    @Override
-    public void add(Entry fact) {
-      facts.add(fact);
-    }
-
-    @Override
-    public void add(Entry.Omitted omission) {
-      Hunt.omitted(omission.subject(), omission.reason());
-    }
   }
 }

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.web.servlet.MvcResult;
 
 /** Reads servlet requests and responses, of MockMvc and of a server alike. */
 final class HttpRecording {
@@ -96,5 +98,21 @@ final class HttpRecording {
                 route.handler(),
                 Secrets.in(Operation.plainName(route.name()), reply, replyHeaders));
     return new OpenCall.Summary(Operation.Kind.ENDPOINT, route.name(), reply, call, null);
+  }
+
+  static OpenCall.Summary summary(
+      Dispatcher.Exchange exchange,
+      ConfigurableApplicationContext context,
+      HttpContent content,
+      Visit visit,
+      Dispatcher dispatcher) {
+    MvcResult result = exchange.result();
+    return summary(
+        Routes.takenBy(exchange.request(), context),
+        content,
+        visit,
+        dispatcher,
+        exchange.reply(),
+        result == null ? List.of() : headers(result.getResponse()));
   }
 }

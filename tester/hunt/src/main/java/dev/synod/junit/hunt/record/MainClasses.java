@@ -51,12 +51,14 @@ final class MainClasses {
     return application;
   }
 
-  /** Returns the classes of the applications in a servlet context that is not a slice. */
-  static List<String> wholeWebApplications(ApplicationContext context) {
+  /**
+   * Returns the classes of the applications in a context that is no slice, and lacks no servlets.
+   */
+  static List<String> wholeApplications(ApplicationContext context) {
     // A slice has the property of its own bootstrapper instead.
     String whole = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
     if (!context.getEnvironment().containsProperty(whole)
-        || !context.containsBean("servletContext")) {
+        || (RecordedContext.SERVLETS && !context.containsBean("servletContext"))) {
       return List.of();
     }
     return context.getBeansWithAnnotation(SpringBootConfiguration.class).values().stream()

@@ -8,6 +8,7 @@ import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.rows.RowUse;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.reflect.Members;
@@ -15,6 +16,7 @@ import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.State;
 import dev.synod.junit.spring.TestTransaction;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -249,7 +251,11 @@ final class OpenCall {
     Set<String> reads = new TreeSet<>(loadedTables);
     reads.addAll(tables(ObservedStatement::reads));
     Set<String> writes = tables(ObservedStatement::writes);
-    return new Recorded(test, call, reply, sql, reads, writes, state, partners, inTransaction);
+    List<ObservedStatement> all = new ArrayList<>(statements);
+    all.addFirst(new ObservedStatement("", loadedTables, Set.of()));
+    RowUse rows = RowUse.of(all, state.databases(), call::values);
+    return new Recorded(
+        test, call, reply, sql, reads, writes, state, partners, inTransaction, rows, List.of());
   }
 
   private Entry.Use use(Reply reply, boolean idle) {

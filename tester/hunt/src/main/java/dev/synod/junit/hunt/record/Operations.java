@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +154,31 @@ final class Operations {
     }
     beanClasses.get().forEach(type -> all.addAll(listenersAndJobs(type)));
     return all;
+  }
+
+  /**
+   * Returns the methods of the application's beans that meet a condition, except those of mocks.
+   */
+  List<BeanMethod> methods(BiPredicate<Class<?>, Method> wanted) {
+    var factory = wiring.context().getBeanFactory();
+    List<BeanMethod> all = new ArrayList<>();
+    for (String name : factory.getBeanDefinitionNames()) {
+      Object bean = factory.getSingleton(name);
+      if (bean != null && main.has(classOf(bean))) {
+        OperationNames.methodsOf(classOf(bean)).stream()
+            .filter(method -> wanted.test(classOf(bean), method))
+            .flatMap(method ->
+                Stream.ofNullable(
+                    methodOf(name, method.getName() + Type.getMethodDescriptor(method))))
+            .forEach(all::add);
+      }
+    }
+    return all.stream().sorted(Comparator.comparing(BeanMethod::name)).toList();
+  }
+
+  /** Returns the listeners and jobs that can be called. */
+  List<BeanMethod> entryPoints() {
+    return methods((type, method) -> entryPoints.triggerOf(type, method) != Trigger.CALL);
   }
 
   /** Returns those of the whole application, of which a slice has only some. */

@@ -85,10 +85,8 @@ final class RecordedTests implements TestExecutionListener, Ordered {
       hunt = ofContext;
       endBeforeContainerStops(test, context);
       Session.JVM.declare(context, ofContext);
-      if (RecordedContext.SERVLETS) {
-        ofContext.beforeFirstTrial(
-            () -> GeneratedCalls.generate(context, ofContext, test.getTestClass()));
-      }
+      ofContext.beforeFirstTrial(
+          () -> GeneratedCalls.generate(context, ofContext, test.getTestClass()));
       context.application().obstacle().ifPresent(found -> report(name, found));
       if (test.getApplicationContext().getClass().getName().contains("ReactiveWeb")) {
         Hunt.omitted(name, "requests to WebFlux are not recorded; call the services directly");

@@ -81,7 +81,7 @@ public final class Session {
     declared.stream().map(Operation::place).filter(Objects::nonNull).forEach(mapped::add);
     hunt.declare(declared);
     if (context.application().obstacle().isEmpty()) {
-      MainClasses.wholeWebApplications(context.wiring().context())
+      MainClasses.wholeApplications(context.wiring().context())
           .forEach(name -> hunt.add(new Entry.Started(name)));
     }
     String[] profiles = context.wiring().context().getEnvironment().getActiveProfiles();

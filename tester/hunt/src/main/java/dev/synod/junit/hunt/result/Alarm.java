@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param dependsOnMigrations whether it is a question only because the trial may lack a constraint
  * @param origins the lines that a report may point at, the innermost first; unlike the places, they
  *     have no effect on IDs
+ * @param conditions sentences about what Synod has arranged, which production may never do
  */
 @Internal
 public record Alarm(
@@ -33,7 +34,8 @@ public record Alarm(
     @Nullable Test test,
     List<Step> steps,
     boolean dependsOnMigrations,
-    List<Place> origins)
+    List<Place> origins,
+    List<String> conditions)
     implements Serializable {
 
   /** How sure the hunt is that this is a fault. Only a finding fails the command. */
@@ -94,9 +96,17 @@ public record Alarm(
    * A row of the trace.
    *
    * @param marked whether it is a part of the anomaly
+   * @param brief the text with only the key and the contested columns of a statement
+   * @param updates the table of an update, or else empty
    */
-  public record Step(String thread, String text, String place, boolean marked)
-      implements Serializable {}
+  public record Step(
+      String thread, String text, String place, boolean marked, String brief, String updates)
+      implements Serializable {
+    /** Creates a step that has no shorter form. */
+    public Step(String thread, String text, String place, boolean marked) {
+      this(thread, text, place, marked, text, "");
+    }
+  }
 
   /** Creates an alarm whose trace is plain text. */
   public Alarm(
@@ -111,6 +121,36 @@ public record Alarm(
       @Nullable Test test) {
     this(
         certainty, symptom, summary, doubt, changes, trace, anomaly, places, test, List.of(), false,
+        List.of());
+  }
+
+  /** Creates an alarm without conditions. */
+  public Alarm(
+      Certainty certainty,
+      Symptom symptom,
+      String summary,
+      String doubt,
+      List<Change> changes,
+      String trace,
+      @Nullable Anomaly anomaly,
+      List<Place> places,
+      @Nullable Test test,
+      List<Step> steps,
+      boolean dependsOnMigrations,
+      List<Place> origins) {
+    this(
+        certainty,
+        symptom,
+        summary,
+        doubt,
+        changes,
+        trace,
+        anomaly,
+        places,
+        test,
+        steps,
+        dependsOnMigrations,
+        origins,
         List.of());
   }
 

@@ -33,6 +33,14 @@ public sealed interface Entry extends Serializable {
    */
   record NotGenerated(String operation, String reason) implements Entry {}
 
+  /**
+   * A generated request to an endpoint has succeeded, and the code of the endpoint has no write.
+   */
+  record NoWrite(String operation) implements Entry {}
+
+  /** The calls of two operations have shared a table, but no row. */
+  record Unshared(List<String> operations) implements Entry {}
+
   /** A generated request to an endpoint has called another system, and got an invented response. */
   record InventedResponse(String operation) implements Entry {}
 

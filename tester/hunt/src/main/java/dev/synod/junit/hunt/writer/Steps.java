@@ -146,7 +146,10 @@ final class Steps {
     }
     links.addAll(
         switch (script.trial().kind()) {
-          case RACE -> List.<Code>of();
+          case RACE ->
+              script.isOneOccurrence()
+                  ? List.of(Code.call(".once", Script.RUNS.stream().map(Code::text).toList()))
+                  : List.<Code>of();
           case CRASH, REDELIVERY ->
               List.of(
                   Code.call(".includingFaults"), Code.call(".after", duration(Script.RECOVERY)));
@@ -201,6 +204,10 @@ final class Steps {
   }
 
   private Code invocation(Call call, Invocation invocation, int number) {
+    if (invocation.publishes()) {
+      throw new Unwritable(
+          "Synod has published the event itself; publish it in a test, and hunt again");
+    }
     BeanMethod target = invocation.target();
     Class<?> type = exposedType(target);
     boolean unique = users.context().getBeanNamesForType(type).length == 1;

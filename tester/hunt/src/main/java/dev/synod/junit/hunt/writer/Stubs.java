@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.writer;
 
 import dev.synod.junit.hunt.partner.Partners;
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.junit.spring.BeanStub;
 import dev.synod.junit.spring.Mocks;
 import dev.synod.junit.spring.http.HttpReply;
 import dev.synod.junit.spring.http.RecordedExchange;
@@ -88,9 +89,11 @@ record Stubs(Types types, Values values, Fixture fixture, List<Partners> partner
     List<MethodCall> calls = partners.stream().flatMap(each -> each.mockCalls().stream()).toList();
     List<Class<?>> remote = new ArrayList<>();
     var beans = ((ConfigurableApplicationContext) context).getBeanFactory();
-    for (String name : calls.isEmpty() ? new String[0] : beans.getSingletonNames()) {
+    for (String name : beans.getSingletonNames()) {
       Object bean = beans.getSingleton(name);
-      if (bean != null && Mocks.isMock(bean)) {
+      if (bean instanceof BeanStub.Stubbed) {
+        todo.add("declare a mock for the bean " + name + ", which the hunt replaced with a stub");
+      } else if (!calls.isEmpty() && bean != null && Mocks.isMock(bean)) {
         MockStubs mock = new MockStubs(types, values, fixture, bean);
         List<MethodCall> own =
             calls.stream()

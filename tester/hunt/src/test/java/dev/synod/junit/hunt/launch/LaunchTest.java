@@ -4,22 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.fixtures.PostgresPrograms;
 import dev.synod.junit.hunt.result.Entry;
-import dev.synod.junit.hunt.result.EntryReader;
 import dev.synod.testing.Essential;
 import dev.synod.testing.RequiresTool;
-import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,6 +105,18 @@ class LaunchTest {
   }
 
   @Test
+  void aPersistenceLayerThatFailsGetsNoStub() throws Exception {
+    configure(
+        "application",
+        "spring.sql.init.schema-locations=classpath:missing.sql\nspring.sql.init.mode=always");
+
+    Entry.Launched launched = launched(entriesOf(start(folder)));
+
+    assertThat(launched.failure()).contains("missing.sql");
+    assertThat(launched.notes()).noneMatch(note -> note.contains("stub"));
+  }
+
+  @Test
   void anotherProductIsDeclined() throws Exception {
     configure("application", "spring.flyway.url=jdbc:sqlserver:" + server);
 
@@ -142,37 +149,11 @@ class LaunchTest {
   }
 
   private Process start(Path programs) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.startsWith("-javaagent:"))
-        .forEach(command::add);
-    command.addAll(
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Djava.io.tmpdir=" + folder,
-            "-Dsynod.hunt=" + folder,
-            "-Dsynod.hunt.servers=" + programs,
-            "-cp",
-            folder + File.pathSeparator + System.getProperty("java.class.path"),
-            Launch.class.getName(),
-            UntestedBank.class.getName(),
-            folder.toString()));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("log").toFile())
-        .start();
+    return new HuntJvm(folder, UntestedBank.class).start(programs);
   }
 
   private List<Entry> entriesOf(Process jvm) throws Exception {
-    try {
-      assertThat(jvm.waitFor(5, TimeUnit.MINUTES)).isTrue();
-    } finally {
-      jvm.destroy();
-      System.out.println(Files.readString(folder.resolve("log")));
-    }
-    return new EntryReader(folder).next();
+    return new HuntJvm(folder, UntestedBank.class).entriesOf(jvm);
   }
 
   private static Entry.Launched launched(List<Entry> entries) {

@@ -19,19 +19,30 @@ class MoveTest {
 
   @Test
   void replacesTheIdentityOfARowButNotItsQuantities() {
-    assertThat(Move.replacements(GUEST, Set.of("bob", "20"), HOST, Set.of("12"), Set.of()))
+    assertThat(
+            Move.replacements(
+                GUEST,
+                Move.row(GUEST, Set.of("bob", "20")),
+                HOST,
+                Move.row(HOST, Set.of("12")),
+                Set.of()))
         .isEqualTo(Map.of("7", "12", "bob", "ann"));
   }
 
   @Test
   void takesTheLastRowIfTheHostNamesNone() {
-    assertThat(Move.replacements(GUEST, Set.of("7"), HOST, Set.of(), Set.of("bob")))
+    assertThat(
+            Move.replacements(
+                GUEST, Move.row(GUEST, Set.of("7")), HOST, Move.row(HOST, Set.of()), Set.of("bob")))
         .isEqualTo(Map.of("7", "13"));
   }
 
   @Test
   void leavesACallThatNamesNoRow() {
-    assertThat(Move.replacements(GUEST, Set.of("20"), HOST, Set.of("12"), Set.of())).isEmpty();
+    assertThat(
+            Move.replacements(
+                GUEST, Move.row(GUEST, Set.of("20")), HOST, Move.row(HOST, Set.of("12")), Set.of()))
+        .isEmpty();
   }
 
   private static Dump.Table users(List<List<String>> rows) {

@@ -73,8 +73,11 @@ record Contents(Supplier<List<@Nullable Object>> read, Consumer<List<@Nullable O
   private static Contents ofMap(Map<@Nullable Object, @Nullable Object> map) {
     return new Contents(
         () -> {
-          List<@Nullable Object> flat = new ArrayList<>();
-          map.forEach((key, value) -> flat.addAll(Arrays.asList(key, value)));
+          List<@Nullable Object> flat = new ArrayList<>(2 * map.size());
+          map.forEach((key, value) -> {
+            flat.add(key);
+            flat.add(value);
+          });
           return flat;
         },
         flat -> {

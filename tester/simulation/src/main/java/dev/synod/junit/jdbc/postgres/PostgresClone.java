@@ -240,7 +240,8 @@ public final class PostgresClone implements Clone {
 
   /** The server protects only a session's own database, which is no longer the original. */
   private static String rejectDrop(String sql) {
-    if (sql.toLowerCase(Locale.ROOT).contains("database")) {
+    String lower = sql.toLowerCase(Locale.ROOT);
+    if (lower.contains("drop") && lower.contains("database")) {
       Tokens tokens = new Tokens(sql, Tokens.Syntax.STANDARD);
       for (int index = 0; index < tokens.size(); index++) {
         boolean first = index == 0 || tokens.is(index - 1, ";");

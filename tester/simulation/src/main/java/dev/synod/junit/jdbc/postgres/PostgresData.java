@@ -4,8 +4,10 @@ import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Markers;
 import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Session;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +21,8 @@ import java.util.stream.IntStream;
  * <p>A table is restored with {@code TRUNCATE} and not with {@code DELETE}, because dead rows would
  * change the position of later rows and the planner's estimates. All tables are restored once
  * before the first seed, so that it sees the same layout as the others. One statement fills all
- * tables, so foreign keys are checked at its end and may form cycles.
+ * tables, so foreign keys are checked at its end and may form cycles. In a hunt, small tables are
+ * truncated only when their {@link PageUse} requires it.
  */
 public final class PostgresData {
 
@@ -29,6 +32,32 @@ public final class PostgresData {
    * @param scope the name, preceded by {@code only} unless the table is partitioned
    */
   private record Table(String oid, String word, String name, String scope, String columns) {}
+
+  /**
+   * The state of a table. Each committed change adds a row of a newer transaction or removes a row.
+   */
+  record Version(long rows, String transactions, long bytes, long lastSlot, long widestBytes) {
+    static Version of(String text) {
+      String[] parts = text.split(" ", -1);
+      return new Version(
+          Long.parseLong(parts[0]),
+          parts[1],
+          Long.parseLong(parts[2]),
+          Long.parseLong(parts[3]),
+          Long.parseLong(parts[4]));
+    }
+  }
+
+  /** The ordinary tables that a superuser can refill without any trigger, rule or foreign key. */
+  private static final String PLAIN_TABLES =
+      """
+      select c.oid from pg_class c where relkind = 'r' and not relhassubclass
+        and coalesce(reloptions::text, '') not like '%fillfactor%'
+        and current_setting('is_superuser') = 'on'
+        and not exists (select from pg_trigger where tgenabled in ('A', 'R'))
+        and not exists (select from pg_rewrite where ev_enabled in ('A', 'R'))
+        and not exists (select from pg_publication)
+      """;
 
   private static final String TABLES =
       """
@@ -105,7 +134,9 @@ public final class PostgresData {
   private List<List<String>> references = List.of();
   private List<List<String>> triggers = List.of();
   private List<String> relations = List.of();
-  private List<String> versions = List.of();
+  private List<Version> versions = List.of();
+  private final Map<String, PageUse> pages = new HashMap<>();
+  private List<String> sequenceNames = List.of();
   private PostgresPolicies policies;
   private String versionQuery = "";
   private String sequenceReset = "";
@@ -178,7 +209,45 @@ public final class PostgresData {
 
   void copy() throws SQLException {
     policies.withAllRows(this::save);
-    restore(tables.stream().map(Table::oid).collect(Collectors.toSet()));
+    restore(tables.stream().map(Table::oid).collect(Collectors.toSet()), List.of());
+  }
+
+  /** Lets later resets delete the rows of small tables. The connection must end with the engine. */
+  void reusePages() throws SQLException {
+    List<String> plain = control.column(PLAIN_TABLES);
+    for (int at = 0; at < tables.size(); at++) {
+      String oid = tables.get(at).oid();
+      if (plain.contains(oid) && triggers.stream().noneMatch(row -> row.get(0).equals(oid))) {
+        pages.computeIfAbsent(oid, any -> new PageUse()).filled(versions.get(at), true);
+      }
+    }
+    if (!pages.isEmpty()) {
+      control.execute("set session_replication_role = replica");
+    }
+  }
+
+  /** Copies the tables and sequences that a load has changed since the last reset. */
+  void copyChanges() throws SQLException {
+    began = control.value("select clock_timestamp()::text");
+    List<Version> now = readVersions();
+    Set<String> changed = changed(Set.of(), now);
+    policies.withAllRows(() -> {
+      for (Table table : tables) {
+        if (changed.contains(table.oid())) {
+          control.execute(
+              "truncate synod_copy_%1$s; insert into synod_copy_%1$s select %2$s from %3$s"
+                  .formatted(table.oid(), table.columns(), table.scope()));
+        }
+      }
+    });
+    saveSequences();
+    for (int at = 0; at < tables.size(); at++) {
+      PageUse page = pages.get(tables.get(at).oid());
+      if (page != null && changed.contains(tables.get(at).oid())) {
+        page.filled(now.get(at), now.get(at).bytes() == 0);
+      }
+    }
+    restoreChanged(changed, now);
   }
 
   private void save() throws SQLException {
@@ -190,17 +259,19 @@ public final class PostgresData {
       control.execute(
           "create temporary table synod_copy_%s as select %s from %s"
               .formatted(table.oid(), table.columns(), table.scope()));
-      // Each committed change adds a row of a newer transaction or removes a row.
       queries.add(
-          "(select concat(count(*), ' ', sum(xmin::text::bigint), ' ', pg_relation_size(%s))"
-                  .formatted(table.oid())
-              + " from "
-              + table.scope()
-              + ")");
+          ("(select concat_ws(' ', count(*), coalesce(sum(xmin::text::bigint), 0),"
+                  + " pg_relation_size(%s), %s) from %s t)")
+              .formatted(table.oid(), PageUse.FIGURES, table.scope()));
     }
     versionQuery = "select unnest(array[" + String.join(", ", queries) + "]::text[])";
+    sequenceNames = control.column(SEQUENCES);
+    saveSequences();
+  }
+
+  private void saveSequences() throws SQLException {
     StringBuilder sequences = new StringBuilder();
-    for (String name : control.column(SEQUENCES)) {
+    for (String name : sequenceNames) {
       String query = "select format('(%L::regclass, %s, %L::bool)', ?, last_value, is_called)";
       sequences.append(sequences.isEmpty() ? "" : ", ");
       sequences.append(control.value(query + " from " + name, name));
@@ -212,36 +283,68 @@ public final class PostgresData {
 
   void reset(Set<String> written, List<Session> sessions) throws SQLException {
     checkOtherWriters(sessions);
-    List<String> now = readVersions();
-    Set<String> changed =
-        IntStream.range(0, tables.size())
-            .filter(
-                i -> written.contains(tables.get(i).word()) || !now.get(i).equals(versions.get(i)))
-            .mapToObj(i -> tables.get(i).oid())
-            .collect(Collectors.toCollection(TreeSet::new));
-    // TRUNCATE has to include the tables that refer to a truncated one.
-    for (boolean grown = true; grown; ) {
-      grown = false;
-      for (List<String> reference : references) {
-        grown |= changed.contains(reference.get(0)) && changed.add(reference.get(1));
-      }
-    }
-    restore(changed);
+    List<Version> now = readVersions();
+    restoreChanged(changed(written, now), now);
     markers.clean();
     if (written.contains("create")) {
       Control.checkSchema(relations, control.column(RELATIONS));
     }
   }
 
-  private void restore(Set<String> oids) throws SQLException {
-    List<Table> chosen = tables.stream().filter(table -> oids.contains(table.oid())).toList();
-    String script =
-        sequenceReset + refill(chosen, chosen.stream().map(PostgresData::fill).toList());
-    if (!script.isEmpty()) {
-      inTransaction(control, () -> control.execute(script));
+  private Set<String> changed(Set<String> written, List<Version> now) {
+    return IntStream.range(0, tables.size())
+        .filter(i -> written.contains(tables.get(i).word()) || !now.get(i).equals(versions.get(i)))
+        .mapToObj(i -> tables.get(i).oid())
+        .collect(Collectors.toSet());
+  }
+
+  private void restoreChanged(Set<String> changed, List<Version> now) throws SQLException {
+    Set<String> truncated = new TreeSet<>(changed);
+    for (int at = 0; at < tables.size(); at++) {
+      PageUse page = pages.get(tables.get(at).oid());
+      if (page != null && page.hasRoom(now.get(at))) {
+        truncated.remove(tables.get(at).oid());
+      }
     }
+    // TRUNCATE has to include the tables that refer to a truncated one.
+    for (boolean grown = true; grown; ) {
+      grown = false;
+      for (List<String> reference : references) {
+        grown |= truncated.contains(reference.get(0)) && truncated.add(reference.get(1));
+      }
+    }
+    restore(
+        truncated,
+        tables.stream()
+            .filter(each -> changed.contains(each.oid()) && !truncated.contains(each.oid()))
+            .toList());
+  }
+
+  private void restore(Set<String> truncated, List<Table> deleted) throws SQLException {
+    List<Table> chosen = tables.stream().filter(table -> truncated.contains(table.oid())).toList();
+    String script =
+        sequenceReset
+            + deleted.stream()
+                .map(each -> "delete from " + each.scope() + ";" + fill(each) + ";")
+                .collect(Collectors.joining())
+            + refill(chosen, chosen.stream().map(PostgresData::fill).toList());
     if (!chosen.isEmpty()) {
+      inTransaction(control, () -> control.execute(script));
+    } else if (!script.isEmpty()) {
+      // The server keeps the plans of a prepared statement.
+      try (PreparedStatement statement = control.connection().prepareStatement(script)) {
+        statement.execute();
+      }
+    }
+    if (!chosen.isEmpty() || !deleted.isEmpty()) {
       versions = readVersions();
+    }
+    for (int at = 0; at < tables.size(); at++) {
+      Table table = tables.get(at);
+      PageUse page = pages.get(table.oid());
+      if (page != null && (chosen.contains(table) || deleted.contains(table))) {
+        page.filled(versions.get(at), chosen.contains(table));
+      }
     }
   }
 
@@ -284,10 +387,10 @@ public final class PostgresData {
     inTransaction(control, () -> control.execute(script));
   }
 
-  private List<String> readVersions() throws SQLException {
+  private List<Version> readVersions() throws SQLException {
     List<String> found = new ArrayList<>();
     policies.withAllRows(() -> found.addAll(control.column(versionQuery)));
-    return found;
+    return found.stream().map(Version::of).toList();
   }
 
   private static String fill(Table table) {

@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL 13 and later. */
@@ -25,14 +27,41 @@ public final class PostgresEngine implements Engine {
   private static final List<String> TIMEOUTS = List.of("lock_timeout", "statement_timeout");
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
+  /**
+   * TRUNCATE and the sequences of sessions leave these catalogs alone, but a definition does not.
+   */
+  private static final String SCHEMA_VERSION =
+      Stream.of("type", "constraint", "trigger", "rewrite", "proc", "attrdef", "policy")
+          .map(
+              "(select count(*) || ' ' || sum(xmin::text::int8) from pg_%s where oid >= 16384)"
+                  ::formatted)
+          .collect(
+              Collectors.joining(
+                  ", ",
+                  "select concat_ws(',', ",
+                  ", (select sum(relnatts) from pg_class where relkind in ('r', 'p', 'i')))"));
+
   private final Control control;
   private final PostgresClock clock;
   private final PostgresData data;
   private final PostgresViews views;
   private final boolean cloned;
+  private final boolean hunted;
   private boolean locked;
+  private String schema = "";
 
+  /** Creates the engine of a simulated test. */
   public PostgresEngine(Control control, Markers markers) {
+    this(control, markers, false);
+  }
+
+  /**
+   * Creates the engine.
+   *
+   * @param hunted whether the database serves the many short simulations of a hunt
+   */
+  public PostgresEngine(Control control, Markers markers, boolean hunted) {
+    this.hunted = hunted;
     this.control = control;
     this.cloned = markers.isOnClone();
     this.views = new PostgresViews(control);
@@ -58,9 +87,22 @@ public final class PostgresEngine implements Engine {
       clock.inspect();
       data.copy();
       views.copy();
+      if (hunted) {
+        data.reusePages();
+        schema = control.value(SCHEMA_VERSION);
+      }
     } catch (SQLException failure) {
       throw explained(failure);
     }
+  }
+
+  @Override
+  public boolean resume() throws SQLException {
+    boolean unchanged = hunted && views.isEmpty() && schema.equals(control.value(SCHEMA_VERSION));
+    if (unchanged) {
+      data.copyChanges();
+    }
+    return unchanged;
   }
 
   /** Sets the clock of a clone for all sessions that are not simulated, or releases it. */

@@ -139,6 +139,10 @@ final class PostgresViews {
     return "refresh materialized view " + name + " with " + no(populated) + " data";
   }
 
+  boolean isEmpty() {
+    return views.isEmpty();
+  }
+
   /** Records the starting state. */
   void copy() throws SQLException {
     for (List<String> row : control.rows(VIEWS)) {

@@ -32,6 +32,15 @@ public interface Engine {
   /** Marks and copies the data, and puts the server's clock under the control of the simulation. */
   void open() throws SQLException;
 
+  /**
+   * Takes the present rows as the starting data of a further simulation, without opening again.
+   *
+   * @return false if the engine must be closed instead, as after a change of the schema
+   */
+  default boolean resume() throws SQLException {
+    return false;
+  }
+
   /** Undoes {@link #open}, also if that failed halfway, except for the {@link Markers}. */
   void close() throws SQLException;
 

@@ -150,6 +150,11 @@ public final class Markers {
     dirty = false;
   }
 
+  /** Returns whether the last reset has succeeded. */
+  public boolean isClean() {
+    return !dirty;
+  }
+
   /** Removes this simulation's markers, unless its last reset is missing or has failed. */
   public void remove() throws SQLException {
     while (!dirty && !placed.isEmpty()) {

@@ -96,7 +96,9 @@ public enum Product {
 
   /** A condition that excludes the objects of the server, of extensions and of the simulation. */
   public static String ownInPostgres(String alias, String namespace) {
-    return ("%1$s.%2$s::regnamespace::text !~ '^(pg_|information_schema$|synod_simulation$)' and"
+    // The objects that initdb creates have lower IDs, and their names are slow to compare.
+    return ("%1$s.oid >= 16384 and"
+            + " %1$s.%2$s::regnamespace::text !~ '^(pg_|information_schema$|synod_simulation$)' and"
             + " not exists (select from pg_depend where objid = %1$s.oid and deptype = 'e')")
         .formatted(alias, namespace);
   }

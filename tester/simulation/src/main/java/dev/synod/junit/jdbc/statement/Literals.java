@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class Literals {
   private static final int ROWS = 5;
   private static final int CHARACTERS = 80;
   private static final int BYTES = 16;
+  private static final int LONGEST_KEY = 1_000;
 
   private Literals() {}
 
@@ -46,6 +48,19 @@ public final class Literals {
       case Clob clob -> "'(clob)'";
       default ->
           string(value.toString().replaceFirst("^([\\w.$\\[;]+)@\\p{XDigit}+$", "$1"), value);
+    };
+  }
+
+  /** Returns a literal that can be compared with the text of a dump, or else a question mark. */
+  public static String exact(@Nullable Object value) {
+    return switch (value) {
+      case null -> "null";
+      case Number number -> of(number).contains("E") ? "?" : of(number);
+      case Boolean truth -> of(truth);
+      case UUID id -> of(id);
+      case byte[] bytes when bytes.length <= BYTES -> of(HexFormat.of().formatHex(bytes));
+      case String text when text.length() <= LONGEST_KEY -> "'" + text.replace("'", "''") + "'";
+      default -> "?";
     };
   }
 

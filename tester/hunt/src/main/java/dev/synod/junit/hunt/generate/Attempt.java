@@ -1,0 +1,71 @@
+package dev.synod.junit.hunt.generate;
+
+import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.rows.RowUse;
+import dev.synod.junit.hunt.rows.StoredRow;
+import dev.synod.junit.jdbc.Dump;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A generated call and its result.
+ *
+ * @param inserted the tables that have more rows than before
+ * @param updated the tables in which a row has changed or is gone
+ * @param after the rows after the call
+ * @param conditions sentences about what Synod has arranged for the call
+ */
+record Attempt(
+    Route route,
+    Choices choices,
+    Client client,
+    RequestDraft draft,
+    Response response,
+    Set<String> inserted,
+    Set<String> updated,
+    List<Dump> after,
+    List<String> conditions) {
+  boolean succeeded() {
+    return response.reply().succeeded() && response.progress() == Response.Progress.HANDLED;
+  }
+
+  boolean changedSession() {
+    return succeeded() && !client.session().keySet().containsAll(response.session().keySet());
+  }
+
+  /**
+   * An effect suffices for a listener or a job, because either can repeat it without any client.
+   */
+  boolean changedRows() {
+    boolean unattended = route.bean().isPresent() && route.bypassed().isEmpty();
+    return succeeded()
+        && (!inserted.isEmpty() || !updated.isEmpty() || (unattended && response.hasEffects()));
+  }
+
+  Recorded recorded() {
+    return Objects.requireNonNull(response.recorded()).under(conditions);
+  }
+
+  RowUse rows() {
+    return response.rows();
+  }
+
+  /** Returns a row as the call has left it; empty if the call has deleted it. */
+  Optional<StoredRow> versionOf(StoredRow row) {
+    return after.stream()
+        .flatMap(dump -> dump.tables().stream())
+        .filter(table -> table.name().equals(row.table()))
+        .flatMap(table ->
+            IntStream.range(0, table.rows().size())
+                .mapToObj(at -> new StoredRow(table, table.rows().get(at))))
+        .filter(row::equals)
+        .findFirst();
+  }
+
+  String spellingOf(String comparable) {
+    return rows().spellingOf(comparable);
+  }
+}

@@ -1,0 +1,205 @@
+package dev.synod.junit.hunt.launch;
+
+import dev.synod.junit.spring.BeanStub;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.context.ApplicationContextException;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The beans that have kept the application from starting, such as a client that checks its bucket.
+ * Each is replaced with a stub at the next start. The persistence layer never is, because a hunt
+ * would then find nothing in it.
+ */
+final class StubbedBeans {
+  private static final Pattern PERSISTENCE =
+      Pattern.compile(
+          "(javax?\\.sql|jakarta\\.persistence|liquibase"
+              + "|org\\.(hibernate(?!\\.validator)|flywaydb|jooq"
+              + "|jdbi|mybatis|apache\\.ibatis"
+              + "|springframework\\.(jdbc|orm|transaction|data\\.repository"
+              + "|boot\\.(autoconfigure\\.)?(sql|jdbc|flyway|liquibase|orm|jpa))))\\.");
+  private static final Pattern LIFECYCLE = Pattern.compile("Failed to start bean '(.+)'");
+
+  /**
+   * The definition of a bean.
+   *
+   * @param source the class that declares the bean, which is its own unless it has a factory method
+   */
+  private record Definition(String name, Class<?> type, Class<?> source, String factoryMethod) {
+    boolean runsIn(StackTraceElement frame) {
+      return frame.getClassName().equals(source.getName())
+          && (factoryMethod.isEmpty()
+              || frame.getMethodName().startsWith("lambda$" + factoryMethod + "$"));
+    }
+  }
+
+  private final Map<String, Definition> definitions = new LinkedHashMap<>();
+
+  /** The simple name of the exception, by the name of its bean. */
+  private final Map<String, String> causes = new LinkedHashMap<>();
+
+  /** Replaces the beans, and keeps the definitions, which a context forgets when it fails. */
+  void applyTo(ConfigurableListableBeanFactory factory) {
+    for (String name : factory.getBeanDefinitionNames()) {
+      BeanDefinition definition = factory.getBeanDefinition(name);
+      String owner = definition.getFactoryBeanName();
+      try {
+        Class<?> type = definition.isSingleton() ? factory.getType(name, false) : null;
+        Class<?> source = owner == null ? type : factory.getType(owner, false);
+        if (type != null && source != null) {
+          definitions.putIfAbsent(
+              name,
+              new Definition(
+                  name,
+                  ClassUtils.getUserClass(type),
+                  ClassUtils.getUserClass(source),
+                  Objects.requireNonNullElse(definition.getFactoryMethodName(), "")));
+        }
+      } catch (BeansException unloadable) {
+        // The start fails with this exception if the application needs the bean.
+      }
+    }
+    causes.keySet().stream()
+        .filter(name -> !factory.containsSingleton(name))
+        .forEach(name ->
+            factory.registerSingleton(
+                name, BeanStub.of(Objects.requireNonNull(definitions.get(name)).type)));
+  }
+
+  /** Selects the innermost bean that has made a start fail, and returns whether there is one. */
+  boolean learn(Throwable failure, Predicate<Class<?>> isOwn) {
+    List<Throwable> chain =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList().reversed();
+    if (chain.stream()
+        .anyMatch(each -> each instanceof StartDeclined || isPersistence(each.getClass()))) {
+      return false;
+    }
+    List<StackTraceElement> frames =
+        chain.stream().flatMap(each -> Stream.of(each.getStackTrace())).toList();
+    List<Definition> failing = failingBeans(chain, frames, isOwn);
+    if (failing.isEmpty() || isPersistence(failing.getFirst().type)) {
+      return false;
+    }
+    // A library's own bean is a partner only if its I/O has failed.
+    boolean ofIo = chain.stream().anyMatch(IOException.class::isInstance);
+    Predicate<Definition> possible =
+        each ->
+            !causes.containsKey(each.name)
+                && BeanStub.supports(each.type)
+                && (ofIo || isOwn.test(each.source));
+    Optional<Definition> innermost = failing.stream().filter(possible).findFirst();
+    // A service that also uses the database keeps running, and only its client is replaced.
+    Stream<Definition> clients =
+        frames.stream()
+            .takeWhile(frame ->
+                innermost
+                    .filter(each -> !frame.getClassName().equals(each.source.getName()))
+                    .isPresent())
+            .toList()
+            .reversed()
+            .stream()
+            .flatMap(frame ->
+                definitions.values().stream()
+                    .filter(each -> isOwn.test(each.source) && isOf(frame, each.type)))
+            .filter(possible);
+    Optional<Definition> chosen =
+        Stream.concat(innermost.stream(), clients)
+            .filter(each -> !usesDatabase(each.type, isOwn, new HashSet<>()))
+            .findFirst()
+            .or(() ->
+                innermost.filter(each ->
+                    CommandLineRunner.class.isAssignableFrom(each.type)
+                        || ApplicationRunner.class.isAssignableFrom(each.type)));
+    chosen.ifPresent(each -> causes.put(each.name, chain.getFirst().getClass().getSimpleName()));
+    return chosen.isPresent();
+  }
+
+  private List<Definition> failingBeans(
+      List<Throwable> chain, List<StackTraceElement> frames, Predicate<Class<?>> isOwn) {
+    return Stream.concat(
+            chain.stream()
+                .flatMap(each -> beanOf(each).stream())
+                .flatMap(name -> Stream.ofNullable(definitions.get(name))),
+            frames.stream()
+                .flatMap(frame ->
+                    definitions.values().stream()
+                        .filter(each -> isOwn.test(each.source) && each.runsIn(frame))
+                        .sorted(Comparator.comparing(each -> each.factoryMethod.isEmpty()))
+                        .limit(1)))
+        .toList();
+  }
+
+  private static Optional<String> beanOf(Throwable cause) {
+    if (cause instanceof BeanCreationException creation) {
+      return Optional.ofNullable(creation.getBeanName());
+    }
+    Matcher named = LIFECYCLE.matcher(String.valueOf(cause.getMessage()));
+    return cause instanceof ApplicationContextException && named.find()
+        ? Optional.of(named.group(1))
+        : Optional.empty();
+  }
+
+  private static boolean isOf(StackTraceElement frame, Class<?> type) {
+    return type.getClassLoader() != null
+        && ClassUtils.isPresent(frame.getClassName(), null)
+        && type.isAssignableFrom(ClassUtils.resolveClassName(frame.getClassName(), null));
+  }
+
+  private static boolean isPersistence(@Nullable Class<?> type) {
+    return type != null
+        && (PERSISTENCE.matcher(type.getName()).lookingAt()
+            || isPersistence(type.getSuperclass())
+            || Stream.of(type.getInterfaces()).anyMatch(StubbedBeans::isPersistence)
+            || (type.isInterface()
+                && Stream.of(type.getAnnotations())
+                    .anyMatch(
+                        each -> PERSISTENCE.matcher(each.annotationType().getName()).lookingAt())));
+  }
+
+  /** Follows the fields and the declared beans of the application's classes. */
+  private boolean usesDatabase(Class<?> type, Predicate<Class<?>> isOwn, Set<Class<?>> visited) {
+    if (isPersistence(type)) {
+      return true;
+    }
+    if (!isOwn.test(type) || !visited.add(type)) {
+      return false;
+    }
+    List<Class<?>> used = new ArrayList<>();
+    ReflectionUtils.doWithFields(type, field -> used.add(field.getType()));
+    definitions.values().stream()
+        .filter(each -> type.isAssignableFrom(each.type) || each.source == type)
+        .forEach(each -> used.add(each.type));
+    return used.stream().anyMatch(each -> usesDatabase(each, isOwn, visited));
+  }
+
+  /** Returns a sentence for each stub. */
+  List<String> notes() {
+    return causes.entrySet().stream()
+        .map(each ->
+            ("The bean %s failed to start (%s), so a stub replaced it. Its code, and the"
+                    + " callbacks that it receives, were not tested.")
+                .formatted(each.getKey(), each.getValue()))
+        .toList();
+  }
+}

@@ -1,0 +1,61 @@
+package dev.synod.junit.jdbc;
+
+import dev.synod.junit.jdbc.driver.DriverCalls;
+import dev.synod.junit.jdbc.server.Source;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A database that stays open between two simulations of a hunt. Connecting to PostgreSQL and
+ * reading its catalog would cost as much as the runs of a trial. A JVM keeps one, because a server
+ * admits only so many connections.
+ *
+ * @param target the DataSource of the application, whose sessions the source has
+ */
+record IdleDatabase(Sandbox sandbox, DataSource target, Source source, Database database) {
+  private static final AtomicReference<@Nullable IdleDatabase> KEPT = new AtomicReference<>();
+
+  void keep() {
+    Optional.ofNullable(KEPT.getAndSet(this)).ifPresent(IdleDatabase::close);
+  }
+
+  /** Returns the database of a DataSource with its present rows, and closes any other. */
+  static Optional<IdleDatabase> resume(Sandbox sandbox, DataSource target) {
+    IdleDatabase idle = KEPT.getAndSet(null);
+    if (idle == null) {
+      return Optional.empty();
+    }
+    try {
+      if (idle.sandbox.equals(sandbox)
+          && DriverCalls.isSame(idle.target, target)
+          && idle.database.resume()) {
+        return Optional.of(idle);
+      }
+    } catch (SQLException disconnected) {
+      // Opening the database anew reports a lasting failure.
+    }
+    idle.close();
+    return Optional.empty();
+  }
+
+  static void closeIn(Sandbox sandbox) {
+    IdleDatabase idle = KEPT.get();
+    if (idle != null && idle.sandbox.equals(sandbox) && KEPT.compareAndSet(idle, null)) {
+      idle.close();
+    }
+  }
+
+  private void close() {
+    try {
+      database.close();
+    } catch (SQLException gone) {
+      // A container may have stopped, which has closed the connections too.
+    } finally {
+      database.controlSource.close();
+      source.close();
+    }
+  }
+}

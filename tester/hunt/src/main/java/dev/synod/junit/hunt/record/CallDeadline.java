@@ -12,10 +12,10 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Runs a generated call in a thread of its own, so that a call which does not end can be abandoned.
  *
- * @param patience how long the call may sleep or wait. Its own work may take longer, because the
+ * @param timeout how long the call may sleep or wait. Its own work may take longer, because the
  *     first call on a busy machine does.
  */
-record CallDeadline(Duration patience) {
+record CallDeadline(Duration timeout) {
   private static final Duration POLL = Duration.ofMillis(50);
   private static final int WORK_FACTOR = 5;
 
@@ -39,8 +39,8 @@ record CallDeadline(Duration patience) {
       Duration waited = Duration.ZERO;
       for (Duration elapsed = POLL; !thread.join(POLL); elapsed = elapsed.plus(POLL)) {
         waited = thread.getState() == Thread.State.RUNNABLE ? waited : waited.plus(POLL);
-        if (waited.compareTo(patience) > 0
-            || elapsed.compareTo(patience.multipliedBy(WORK_FACTOR)) > 0) {
+        if (waited.compareTo(timeout) > 0
+            || elapsed.compareTo(timeout.multipliedBy(WORK_FACTOR)) > 0) {
           Response.Overdue overdue = new Response.Overdue(thread, elapsed);
           stop(thread, abandon);
           throw overdue;

@@ -25,13 +25,19 @@ record Definition(
   /** Throws a runtime exception if this process cannot evaluate the rule. */
   Recurrence recurrence() {
     Recurrence all =
-        rule.startsWith(EVERY)
-            ? new Recurrence.Interval(
-                Duration.parse(rule.substring(EVERY.length())), start.orElse(Instant.EPOCH))
-            : Cron.of(CronFields.of(rule), ZoneId.of(zone));
+        period()
+            .<Recurrence>map(each -> new Recurrence.Interval(each, start.orElse(Instant.EPOCH)))
+            .orElseGet(() -> Cron.of(CronFields.of(rule), ZoneId.of(zone)));
     return after ->
         all.next(start.filter(after::isBefore).map(first -> first.minusNanos(1)).orElse(after))
             .filter(time -> end.filter(time::isAfter).isEmpty());
+  }
+
+  /** Returns the time between occurrences; empty for a cron expression. */
+  Optional<Duration> period() {
+    return rule.startsWith(EVERY)
+        ? Optional.of(Duration.parse(rule.substring(EVERY.length())))
+        : Optional.empty();
   }
 
   /** Identifies this definition of the named schedule in all processes and releases. */

@@ -65,7 +65,7 @@ record Progress(
         lastSkipped);
   }
 
-  Progress skipping(Instant time) {
-    return new Progress(through, next, owed, last, covered, skipped + 1, Optional.of(time));
+  Progress skipping(long count, Instant latest) {
+    return new Progress(through, next, owed, last, covered, skipped + count, Optional.of(latest));
   }
 }

@@ -7,6 +7,7 @@ import dev.synod.patterns.task.StoredPayload;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,7 +22,7 @@ final class Transition {
   private static final int MAX_OWED = 1_000;
   private static final int MAX_FORMER = 32;
 
-  /** Keeps a frequent schedule that has been down for months from delaying the others. */
+  /** Keeps a frequent cron schedule that has been down for months from delaying the others. */
   private static final int MAX_STEPS = 100_000;
 
   private final Instant now;
@@ -45,6 +46,7 @@ final class Transition {
   void redefine(Definition other) {
     try {
       Recurrence old = state.definition().recurrence();
+      state.definition().period().ifPresent(this::skipMissedPeriods);
       while (isBehind()) {
         collect(old);
       }
@@ -74,6 +76,7 @@ final class Transition {
    * @param overlapping whether the previous occurrence is unfinished
    */
   void advance(boolean overlapping) {
+    state.definition().period().ifPresent(this::skipMissedPeriods);
     collect(state.definition().recurrence());
     List<Instant> owed = state.progress().owed();
     if (isBehind() || owed.isEmpty()) {
@@ -100,31 +103,53 @@ final class Transition {
     return state.progress().next().filter(time -> !time.isAfter(now)).isPresent();
   }
 
+  private int mostOwed() {
+    return state.definition().missed() == Missed.ALL ? MAX_OWED : 1;
+  }
+
+  /** Skips the surplus occurrences of a fixed interval in one step, however long the downtime. */
+  private void skipMissedPeriods(Duration period) {
+    Instant until = state.definition().end().filter(now::isAfter).orElse(now);
+    Instant first = state.progress().next().orElse(until);
+    long surplus = first.until(until, ChronoUnit.MILLIS) / period.toMillis() + 1 - mostOwed();
+    if (surplus > 0) {
+      Instant last = first.plus(period.multipliedBy(surplus - 1));
+      state.progress().owed().forEach(older -> skip(Reason.MISSED, older));
+      skip(Reason.MISSED, surplus, first, last);
+      state =
+          state.with(state.progress().owing(List.of()).at(last, Optional.of(last.plus(period))));
+    }
+  }
+
   /** Adds the due occurrences to the owed ones, and skips the oldest of those that are too many. */
   private void collect(Recurrence recurrence) {
-    int kept = state.definition().missed() == Missed.ALL ? MAX_OWED : 1;
+
     Deque<Instant> owed = new ArrayDeque<>(state.progress().owed());
     for (int steps = 0; steps < MAX_STEPS && isBehind(); steps++) {
       Instant due = state.progress().next().orElseThrow();
       state = state.with(state.progress().at(due, recurrence.next(due)));
       owed.add(due);
     }
-    while (owed.size() > kept) {
+    while (owed.size() > mostOwed()) {
       skip(Reason.MISSED, owed.remove());
     }
     state = state.with(state.progress().owing(List.copyOf(owed)));
   }
 
   private void skip(Reason reason, Instant time) {
-    state = state.with(state.progress().skipping(time));
-    long count = 1;
-    Instant first = time;
+    skip(reason, 1, time, time);
+  }
+
+  private void skip(Reason reason, long occurrences, Instant from, Instant last) {
+    state = state.with(state.progress().skipping(occurrences, last));
+    long count = occurrences;
+    Instant first = from;
     if (!skips.isEmpty() && skips.getLast().reason() == reason) {
       SkippedOccurrences earlier = skips.removeLast();
       count += earlier.count();
       first = earlier.first();
     }
-    skips.add(new SkippedOccurrences(state.name(), state.queue(), reason, count, first, time));
+    skips.add(new SkippedOccurrences(state.name(), state.queue(), reason, count, first, last));
   }
 
   /** Stores the change, and returns false if another process has changed the schedule first. */

@@ -186,6 +186,17 @@ class RecurringTasksTest {
   }
 
   @Test
+  void aScheduleOfSecondsThatEndedDuringDecadesOfDowntimeRunsOnlyItsLastOccurrence() {
+    world.host.run(() -> {
+      restartAfterDowntime(
+          every(20).endingAt(Instant.ofEpochSecond(2_000_000_019)), 3_000_000_000L);
+
+      assertThat(world.ran).containsExactly(2_000_000_000L);
+      assertThat(world.skips).extracting(SkippedOccurrences::count).containsExactly(99_999_999L);
+    });
+  }
+
+  @Test
   void anOccurrenceIsSkippedAndReportedWhileThePreviousOneRuns() {
     world.host.run(() -> {
       world.process(every(100), (occurrence, task) -> world.work(150));

@@ -284,7 +284,7 @@ final class Explorer {
     }
     if (script.sources().stream().allMatch(each -> each.call() instanceof JobCall)
         && script.trial().instances() > 1
-        && !script.isOneOccurrence()) {
+        && script.host().rows().leavesWork()) {
       caveats.add(
           "whether the second run of a job that works in batches repeats work of the first");
     }

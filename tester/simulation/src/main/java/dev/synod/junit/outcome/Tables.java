@@ -68,7 +68,11 @@ final class Tables {
 
   static boolean isBookkeeping(Rows.Table table) {
     String name = table.name().toLowerCase(Locale.ROOT);
+    // Spring Modulith cannot tell equal events apart. A lost event shows in its listener's work.
     return LIBRARY.matcher(name).matches()
+        || (name.startsWith("event_publication")
+            && table.columns().stream()
+                .anyMatch(column -> column.name().equalsIgnoreCase("serialized_event")))
         || (table.columns().size() <= 2
             && GENERATOR.matcher(name).matches()
             && table.columns().stream()

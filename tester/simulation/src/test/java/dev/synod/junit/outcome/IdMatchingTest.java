@@ -30,6 +30,7 @@ class IdMatchingTest {
                 .has("payment(order_id, amount)", bob, 2)
                 .has("outbox(id*, aggregate_id, payload)", 1, "" + ann, "{\"orderId\":" + ann + "}")
                 .has("orders_seq(next_val)", ann + 50)
+                .has("event_publication(serialized_event, completion_attempts)", "{}", ann + 7)
                 .replied(
                     "a",
                     Reply.of(201, Map.of("Location", "/orders/" + ann), "{\"id\":" + ann + "}"))

@@ -35,6 +35,9 @@ record Choices(
   /** Whether the request has all fields, only the required ones, or those and one other. */
   static final String FIELDS = "@fields";
 
+  /** Whether the request has none of the headers that only code reads, all of them, or one. */
+  static final String HEADERS = "@headers";
+
   Choices {
     options = Map.copyOf(options);
   }

@@ -65,6 +65,7 @@ final class CodeConstants {
   private final Set<String> words = new LinkedHashSet<>();
   private final Set<String> mapKeys = new LinkedHashSet<>();
   private final Set<String> parameterNames = new LinkedHashSet<>();
+  private final Set<String> headerNames = new LinkedHashSet<>();
   private final Set<String> roles = new LinkedHashSet<>();
   private final List<Callee> callees = new ArrayList<>();
   private final Function<Class<?>, List<Class<?>>> implementations;
@@ -114,9 +115,18 @@ final class CodeConstants {
 
   /** Returns the roles and authorities that the rules and annotations of some classes check. */
   static List<String> rolesIn(List<Class<?>> types) {
+    return List.copyOf(ofClasses(types).roles);
+  }
+
+  static CodeConstants ofClasses(List<Class<?>> types) {
     CodeConstants found = new CodeConstants(type -> List.of());
     types.forEach(type -> found.read(type, name -> true));
-    return List.copyOf(found.roles);
+    return found;
+  }
+
+  /** Returns the arguments of {@code HttpServletRequest.getHeader}. */
+  List<String> headerNames() {
+    return List.copyOf(headerNames);
   }
 
   /** Returns the one-word texts and the names of enum constants. */
@@ -295,6 +305,8 @@ final class CodeConstants {
         mapKeys.add(arguments.getFirst());
       } else if (name.equals("getParameter")) {
         parameterNames.add(arguments.getLast());
+      } else if (name.equals("getHeader")) {
+        headerNames.add(arguments.getLast());
       } else if (name.matches("has(Any|All)?(Role|Authorit|Scope).*")) {
         roles.addAll(arguments);
       } else if (name.matches("equals.*|contains|of|asList|(find|get|exists)\\w*By.*")) {

@@ -4,6 +4,7 @@ import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.jdbc.clone.Disposable;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.State;
@@ -47,6 +48,7 @@ final class LiveApplication {
   private final Map<Route, Attempt> givenUp = new HashMap<>();
   private final Map<String, Set<Route>> refusedWriters = new HashMap<>();
   private final Set<String> readTables = new HashSet<>();
+  private final List<String> filterHeaders;
   private State state;
   private boolean written;
   private int serial;
@@ -55,6 +57,15 @@ final class LiveApplication {
     this.target = target;
     this.application = SimulatedApplication.of(target.context());
     this.state = application.capture();
+    this.filterHeaders =
+        CodeConstants.ofClasses(
+                Stream.of(
+                        "jakarta.servlet.Filter",
+                        "org.springframework.web.servlet.HandlerInterceptor")
+                    .flatMap(name -> Members.type(name).stream())
+                    .flatMap(type -> ownBeansOf(type).stream())
+                    .toList())
+            .headerNames();
     rows.update(state.databases());
   }
 
@@ -82,7 +93,17 @@ final class LiveApplication {
   }
 
   RequestDraft draft(Route route, Choices choices, Client client) {
-    return new RequestDraft(route, choices, valuesFor(route), rows, client);
+    return new RequestDraft(route, choices, valuesFor(route), rows, client, headersOf(route));
+  }
+
+  /** Returns the headers that the handler's code or a filter reads, and that no client sets. */
+  private List<String> headersOf(Route route) {
+    return route.bean().isPresent()
+        ? List.of()
+        : Stream.concat(codeOf(route).headerNames().stream(), filterHeaders.stream())
+            .filter(name -> !name.matches("(?i)authorization|cookie|origin|accept|content-.*"))
+            .distinct()
+            .toList();
   }
 
   private Attempt send(Route route, Choices choices, Client client, RequestDraft draft) {

@@ -40,6 +40,7 @@ final class Logins {
       Pattern.compile("\\b(enabled?|active|activated|verified|confirmed|approved)$");
   private static final Pattern SECOND_FACTOR = Pattern.compile("factor|[2mt] ?fa|otp");
   private static final Pattern TOKEN = Pattern.compile("(Bearer )?[\\w.+/=~-]{20,}");
+  private static final Pattern BCRYPT = Pattern.compile("(\\{bcrypt})?\\$2[aby]\\$.{56}");
   private static final int ACCOUNTS_AT_A_TIME = 3;
   private static final int MAX_ACCOUNTS = 7;
   private static final int ATTEMPTS = 10;
@@ -89,8 +90,18 @@ final class Logins {
     return table.columns().stream()
         .filter(each -> each.kind() == Dump.Kind.TEXT)
         .map(Dump.Column::name)
-        .filter(name -> ScalarValues.PASSWORD_NAME.matcher(ScalarValues.wordsOf(name)).find())
+        .filter(name ->
+            ScalarValues.PASSWORD_NAME.matcher(ScalarValues.wordsOf(name)).find()
+                || holdsHash(table, name))
         .min(Comparator.comparingInt(String::length));
+  }
+
+  /** The name of a column may be in any language, but the format of a hash is not. */
+  private static boolean holdsHash(Dump.Table table, String column) {
+    return !table.rows().isEmpty()
+        && BCRYPT
+            .matcher(String.valueOf(table.rows().getFirst().get(table.indexOf(column))))
+            .matches();
   }
 
   /** Logs in with some of the accounts that have appeared since the last call. */

@@ -94,7 +94,13 @@ final class RequestDraft {
   private int optionalFields;
   private boolean refersToEmptyTable;
 
-  RequestDraft(Route route, Choices choices, ScalarValues values, KnownRows rows, Client client) {
+  RequestDraft(
+      Route route,
+      Choices choices,
+      ScalarValues values,
+      KnownRows rows,
+      Client client,
+      List<String> headers) {
     this.route = route;
     this.choices = choices;
     this.values = values;
@@ -111,6 +117,23 @@ final class RequestDraft {
         arguments.add(valueOf(property, top.at(property)));
         inputs.addAll(RequestEncoding.inputs(route, each, arguments.getLast()));
       }
+    }
+    addHeaders(headers);
+  }
+
+  /** A filter may demand a header, or reject a made-up value of a header that is optional. */
+  private void addHeaders(List<String> names) {
+    int option =
+        names.isEmpty()
+            ? 0
+            : decide(
+                Choices.HEADERS, "", names.size() == 1 ? 2 : names.size() + 2, Subject.REQUEST);
+    for (String name :
+        option == 0 ? List.<String>of() : option == 1 ? names : List.of(names.get(option - 2))) {
+      Property header = new Property(name, new Shape.Scalar(String.class), Constraints.REQUIRED);
+      Position top = new Position(Source.HEADER, Source.HEADER.name(), List.of(), "", 0);
+      inputs.add(
+          new Input(Source.HEADER, name, RequestEncoding.text(valueOf(header, top.at(header)))));
     }
   }
 

@@ -109,7 +109,6 @@ public final class RequestGenerator {
   private static final int SHORT_SEARCH = 6;
   private static final int LONG_SEARCH = 60;
   private static final int MAX_PREDECESSORS = 8;
-  private static final int MAX_REPETITIONS = 11;
 
   private final LiveApplication application;
   private final Consumer<Recorded> calls;
@@ -120,6 +119,7 @@ public final class RequestGenerator {
   private final Map<Route, Attempt> failures = new HashMap<>();
   private final List<Attempt> successes = new ArrayList<>();
   private final List<Recorded> repetitions = new ArrayList<>();
+  private final List<Race> races = new ArrayList<>();
   private final List<Route> events;
   private final boolean callsBeans;
   private final Set<String> notified = new HashSet<>();
@@ -169,15 +169,22 @@ public final class RequestGenerator {
         queries.stream().filter(each -> application.codeOf(each).callsWrite()).toList();
     unreached.addAll(commands);
     searchAll();
-    // An event is published only if no operation does so, because a publisher may hold a lock.
-    events.stream().filter(each -> !notified.contains(each.name())).forEach(unreached::add);
     unreached.addAll(unreached.stream().flatMap(this::bypasses).toList());
     searchAll();
+    // An event is published only if no operation does so, because a publisher may hold a lock.
+    for (Route event : events) {
+      if (!notified.contains(event.name())) {
+        unreached.add(event);
+        searchAll();
+      }
+    }
     unreached.removeIf(route ->
-        route.bypassed().isPresent() || (commands.contains(route) && hasOnlyLogged(route)));
+        route.bypassed().isPresent()
+            || notified.contains(route.name())
+            || (commands.contains(route) && hasOnlyLogged(route)));
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
     State fullest = application.state();
-    List<Race> races = rivalSearches.stream().flatMap(each -> each.get().stream()).toList();
+    rivalSearches.forEach(each -> races.addAll(each.get()));
     application.returnTo(fullest);
     repeatOnAllRows();
     for (Route query : queries) {
@@ -281,8 +288,10 @@ public final class RequestGenerator {
         if (!first.response().writes().containsAll(again.response().writes())) {
           add(again);
         }
-        if (again.changedRows() && !again.rows().checks().isEmpty()) {
-          repeatUpToLimit(again);
+        if (first.route().isTriggeredBy(Trigger.SCHEDULE)) {
+          new RowEditSearch(application).findDueWork(again).ifPresent(this::add);
+        } else if (again.changedRows() && !again.rows().checks().isEmpty()) {
+          new CountLimitSearch(application, again, kept).findWithEqualCalls().ifPresent(races::add);
         }
       }
     }
@@ -292,25 +301,6 @@ public final class RequestGenerator {
     if (attempt.changedRows() && !attempt.route().isTriggeredBy(Trigger.SCHEDULE)) {
       repetitions.add(attempt.recorded());
     }
-  }
-
-  /** Finds the last repetition before a limit, such as the last loan that a member may have. */
-  private void repeatUpToLimit(Attempt first) {
-    State start = application.state();
-    Attempt last = first;
-    for (int count = 1; count <= MAX_REPETITIONS && !application.isOutOfTime(); count++) {
-      application.keep();
-      Attempt next = application.resend(first, first.client());
-      if (!next.changedRows() || !next.response().writes().equals(last.response().writes())) {
-        // A limit of one needs no special state.
-        if (count > 1) {
-          addRepetition(last);
-        }
-        break;
-      }
-      last = next;
-    }
-    application.returnTo(start);
   }
 
   /** Returns whether the write in a route's code has turned out to be that of a log. */
@@ -549,6 +539,9 @@ public final class RequestGenerator {
       Optional<Route> reader =
           unreached.stream()
               .filter(route -> accounts.contains(table) || readBy(route).contains(table))
+              .filter(route ->
+                  Stream.ofNullable(failures.get(route))
+                      .noneMatch(each -> each.inserted().contains(table)))
               .max(Comparator.comparingInt(route -> application.valuesFor(route).words().size()));
       if (reader.isPresent() && !application.isOutOfTime() && filledTables.add(table)) {
         fill(table, reader.get());

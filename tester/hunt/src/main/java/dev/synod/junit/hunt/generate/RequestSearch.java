@@ -119,9 +119,9 @@ final class RequestSearch {
   }
 
   private List<Change> changes(Attempt attempt, Set<String> blamed) {
-    List<Decision> decisions = new ArrayList<>();
-    if (attempt.response().progress() != Response.Progress.STOPPED_BY_FILTER) {
-      decisions.addAll(attempt.draft().decisions());
+    List<Decision> decisions = new ArrayList<>(attempt.draft().decisions());
+    if (attempt.response().progress() == Response.Progress.STOPPED_BY_FILTER) {
+      decisions.removeIf(each -> !each.name().equals(Choices.HEADERS));
     }
     decisions.add(new Decision(Choices.CLIENT, "", clients.size(), Subject.REQUEST));
     if (attempt.response().isDenied()) {

@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.generate;
 
+import dev.synod.junit.hunt.call.IdempotencyKey;
 import dev.synod.junit.hunt.generate.RequestDraft.Decision;
 import dev.synod.junit.hunt.generate.RequestDraft.Subject;
 import dev.synod.junit.hunt.generate.RequestGenerator.Race;
@@ -101,6 +102,7 @@ final class RivalSearch {
     }
     addAtLimits(original, original, limits);
     races.addAll(atLimits);
+    races.addAll(new CountLimitSearch(application, original, preceding).findWithOtherRows());
     races.addAll(ofValues);
     return races;
   }
@@ -178,6 +180,11 @@ final class RivalSearch {
    */
   void varyValues(Consumer<Attempt> variants) {
     Rivalry own = rivalryOf(original);
+    if (original.recorded().call().idempotencyKey().filter(IdempotencyKey::certain).isPresent()) {
+      // An exact repetition is a retry, so the plain race needs a second key.
+      application.renewValues();
+      add(original, application.send(original.route(), original.choices(), original.client()));
+    }
     seen.add(own);
     if (!original.rows().guards().isEmpty()) {
       sendToOtherRows();

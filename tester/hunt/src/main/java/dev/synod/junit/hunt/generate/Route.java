@@ -155,7 +155,8 @@ public final class Route {
   /** Returns an example of each parameter, for a test that the user completes. */
   public List<Input> examples() {
     ScalarValues values = new ScalarValues(0, LocalDate.of(2030, 1, 1), List.of());
-    return new RequestDraft(this, Choices.FIRST, values, new KnownRows(), Client.ANONYMOUS)
+    return new RequestDraft(
+            this, Choices.FIRST, values, new KnownRows(), Client.ANONYMOUS, List.of())
         .inputs();
   }
 

@@ -45,6 +45,27 @@ final class RowEditSearch {
     return best;
   }
 
+  /**
+   * Returns a run of a job that does more than a given run, because a time in a row has passed. A
+   * job may write its status row although nothing is due. The application keeps its present state.
+   */
+  Optional<Attempt> findDueWork(Attempt run) {
+    State start = application.state();
+    String past = application.valuesFor(run.route()).today().minusDays(FAR_DAYS).toString();
+    for (RowEdit edit : editsFor(run)) {
+      if (past.equals(edit.value()) && attempts++ < MOST_ATTEMPTS && !application.isOutOfTime()) {
+        Attempt next = application.apply(edit) ? application.resend(run, run.client()) : run;
+        application.returnTo(start);
+        if (next.changedRows()
+            && !(run.updated().containsAll(next.updated())
+                && run.inserted().containsAll(next.inserted()))) {
+          return Optional.of(next);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   private Optional<Attempt> advance(Attempt best) {
     State start = application.state();
     for (RowEdit edit : editsFor(best)) {

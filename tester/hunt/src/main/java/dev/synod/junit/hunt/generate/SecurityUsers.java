@@ -1,7 +1,9 @@
 package dev.synod.junit.hunt.generate;
 
 import dev.synod.junit.hunt.rows.StoredRow;
+import dev.synod.junit.jdbc.Dump;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -87,12 +89,28 @@ final class SecurityUsers {
         && ClassUtils.isPresent(OAUTH2 + "jwt.Jwt", null)) {
       return List.of(Client.of(account, null, Tokens.of(name, checkedRoles)));
     }
-    return List.of(
-        attached(account, stored.orElseGet(() -> new User(name, "", checkedRoles)), checkedRoles));
+    List<Client> clients =
+        new ArrayList<>(
+            List.of(
+                attached(
+                    account,
+                    stored.orElseGet(() -> new User(name, "", checkedRoles)),
+                    checkedRoles)));
+    if (account != null && stored.isEmpty()) {
+      // Without a UserDetailsService, a token filter often makes the account's key the principal.
+      account.columns().stream()
+          .filter(Dump.Column::key)
+          .flatMap(key -> account.at(key.name()).stream())
+          .forEach(key ->
+              clients.add(
+                  attached(
+                      account, key.matches("\\d{1,18}") ? Long.valueOf(key) : key, checkedRoles)));
+    }
+    return clients;
   }
 
   private static Client attached(
-      @Nullable StoredRow account, UserDetails user, Collection<? extends GrantedAuthority> roles) {
+      @Nullable StoredRow account, Object user, Collection<? extends GrantedAuthority> roles) {
     return Client.of(account, null, new UsernamePasswordAuthenticationToken(user, null, roles));
   }
 

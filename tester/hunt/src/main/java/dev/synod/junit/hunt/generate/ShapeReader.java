@@ -156,6 +156,18 @@ record ShapeReader(Naming naming, List<String> mapKeys) {
             .orElse(naming == Naming.SNAKE_CASE_JSON);
     return constraints
         .text("JsonProperty", "value")
-        .orElse(snakeCase ? String.join("_", Words.of(field.getName()).all()) : field.getName());
+        .orElse(
+            snakeCase ? String.join("_", Words.of(propertyOf(field)).all()) : propertyOf(field));
+  }
+
+  /**
+   * Jackson names a property after its setter: {@code isPaid} with {@code setPaid} is {@code paid}.
+   */
+  private static String propertyOf(Field field) {
+    String stem = field.getName().replaceFirst("^is(?=\\p{Lu})", "");
+    return ReflectionUtils.findMethod(field.getDeclaringClass(), "set" + stem, field.getType())
+            == null
+        ? field.getName()
+        : StringUtils.uncapitalize(stem);
   }
 }

@@ -7,14 +7,17 @@ import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.Traffic;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 
 /**
  * What one recorded call has asked of other systems.
  *
  * @param exchanges its outgoing HTTP calls, in order
- * @param mockCalls its calls of the mocks that are beans, in order
+ * @param mockCalls its calls of the mocks that are beans, in order, and then those of mail senders
  */
 @Internal
 public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCalls) {
@@ -34,14 +37,22 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
     private final Supplier<List<RecordedExchange>> exchanges;
     private final Supplier<List<MethodCall>> mockCalls;
 
+    private final Queue<MethodCall> mails = new ConcurrentLinkedQueue<>();
+
     private Recording(ApplicationContext context) {
       exchanges = Traffic.record();
       mockCalls = StandIns.record(context);
     }
 
+    /** Adds a call of a mail sender, which a trial treats like a mock. */
+    public void add(MethodCall mail) {
+      mails.add(mail);
+    }
+
     /** Ends the recording. Any thread may call this, once. */
     public Partners end() {
-      return new Partners(exchanges.get(), mockCalls.get());
+      return new Partners(
+          exchanges.get(), Stream.concat(mockCalls.get().stream(), mails.stream()).toList());
     }
   }
 

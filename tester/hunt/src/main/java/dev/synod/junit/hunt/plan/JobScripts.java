@@ -5,14 +5,12 @@ import dev.synod.core.sql.SqlShape;
 import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.Recorded;
-import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.hunt.rows.TableAccess;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -68,24 +66,27 @@ final class JobScripts {
         : Optional.empty();
   }
 
-  /** Two instances that wait briefly after each run share no occurrence. */
+  /**
+   * Two instances that wait briefly after each run share no occurrence. A configured delay may be
+   * brief.
+   */
   private static boolean polls(JobCall job) {
     Scheduled schedule =
         AnnotatedElementUtils.findMergedAnnotation(
             job.invocation().target().method(), Scheduled.class);
     return schedule != null
-        && schedule.fixedDelay() >= 0
-        && schedule.timeUnit().toHours(schedule.fixedDelay()) == 0;
+        && (!schedule.fixedDelayString().isEmpty()
+            || (schedule.fixedDelay() >= 0
+                && schedule.timeUnit().toHours(schedule.fixedDelay()) == 0));
   }
 
   private static boolean mayTakeBatch(Recorded recorded) {
-    Set<String> modified =
-        recorded.rows().modified().stream().map(StoredRow::table).collect(Collectors.toSet());
+
     return !recorded.rows().guards().isEmpty()
         || recorded.statements().stream()
             .filter(BATCH.asPredicate())
             .flatMap(sql -> Stream.of(sql.toLowerCase(Locale.ROOT).split("\\W+")))
-            .anyMatch(modified::contains);
+            .anyMatch(recorded.rows().modifiedTables()::contains);
   }
 
   /** A lock in a table or in Redis shows as writes before and after the work in other tables. */

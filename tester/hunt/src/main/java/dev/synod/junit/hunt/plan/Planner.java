@@ -168,13 +168,14 @@ public final class Planner {
     List<List<Call>> both = List.of(List.of(a), List.of(b));
     // A call that the test expects to be refused shows the check that a race may get past.
     boolean refused = !later.reply().succeeded();
-    offer(key, priority, Scripts.race(earlier, later, b, both), refused);
-    if (!refused) {
-      offer(key, priority, Scripts.race(later, earlier, a, both), false);
-      // A call that depends on the other can still see half of its work.
-      if (Traits.writes(later)) {
-        offer(key, priority, Scripts.race(earlier, later, b, List.of(List.of(a, b))), false);
-      }
+    // A batch succeeds in any state, but may have work only in its own.
+    List<Script> races =
+        List.of(Scripts.race(earlier, later, b, both), Scripts.race(later, earlier, a, both));
+    (Traits.isBatch(later) ? races.reversed() : races)
+        .stream().limit(refused ? 1 : 2).forEach(race -> offer(key, priority, race, refused));
+    // A call that depends on the other can still see half of its work.
+    if (Traits.writes(later)) {
+      offer(key, priority, Scripts.race(earlier, later, b, List.of(List.of(a, b))), false);
     }
     if (Traits.isBatch(later) && !Traits.isBatch(earlier) && Traits.inserts(earlier)) {
       offer("polling " + key, Priority.WRITER_AND_READER, Scripts.polling(earlier, later), true);

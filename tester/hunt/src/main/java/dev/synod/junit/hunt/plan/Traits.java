@@ -140,9 +140,10 @@ public final class Traits {
    * Whether the first call modifies a row of a table in which the second selects particular rows.
    */
   static boolean modifiesTableOf(Recorded writer, Recorded other) {
-    Set<String> tables =
-        writer.rows().modified().stream().map(StoredRow::table).collect(Collectors.toSet());
-    return other.rows().located().stream().map(StoredRow::table).anyMatch(tables::contains);
+
+    return other.rows().located().stream()
+        .map(StoredRow::table)
+        .anyMatch(writer.rows().modifiedTables()::contains);
   }
 
   /** Whether other values could make a write of the first call meet a condition of the second. */

@@ -9,7 +9,9 @@ import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.call.ServiceCall;
 import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.reflect.Members;
 import java.lang.StackWalker.Option;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -37,6 +39,8 @@ final class BeanCalls {
               + "|jdk\\.internal\\.reflect|org\\.mockito|dev\\.synod\\.agent)\\..*"
               + "|.*(SpringCGLIB|\\$MockitoMock\\$).*");
 
+  private static final String MAIL_SENDER = "org.springframework.mail.MailSender";
+
   private final TestRecording recording;
 
   BeanCalls(TestRecording recording) {
@@ -59,6 +63,9 @@ final class BeanCalls {
     if (proxied && arguments[1] instanceof Method called) {
       String signature = called.getName() + Type.getMethodDescriptor(called);
       @Nullable Object[] passed = arguments[2] instanceof Object[] given ? given : new Object[0];
+      if (called.getName().equals("send") && Members.is(bean.getClass(), MAIL_SENDER)) {
+        recording.sends(new MethodCall(Members.require(MAIL_SENDER), called, passed));
+      }
       return begins(bean, operations.methodOf(name.get(), signature), passed);
     }
     return begins(bean, operations.methodOf(name.get(), method), arguments);
@@ -74,10 +81,7 @@ final class BeanCalls {
     boolean direct = outermost && isCalledByTest(bean, target.method());
     boolean published = outermost && event && !direct && isWithinTest();
     if (!direct && !published && !(outermost && target.trigger() == Trigger.MESSAGE)) {
-      if (event) {
-        recording.notifies(target.name());
-      }
-      return null;
+      return event ? recording.notifies(target.name()) : null;
     }
     OpenCall open =
         recording.begin(

@@ -141,9 +141,10 @@ final class CallSender implements RequestGenerator.Beans {
       throw new IllegalStateException("a test is running concurrently");
     }
     Outcome outcome;
+    OpenCall open;
     try {
       // A listener that is still busy with the previous request may have a call open.
-      OpenCall open = Objects.requireNonNull(recording.begin(key, TestRecording.Origin.TEST));
+      open = Objects.requireNonNull(recording.begin(key, TestRecording.Origin.TEST));
       outcome = call.apply(recording);
       open.end(() -> outcome::summary);
     } catch (LinkageError | StackOverflowError ofApplication) {
@@ -164,12 +165,13 @@ final class CallSender implements RequestGenerator.Beans {
             .filter(Entry.Notified.class::isInstance)
             .map(each -> ((Entry.Notified) each).listener())
             .toList();
+    Optional<Throwable> ofListener = open.failureOf(key);
     return new Response(
         outcome.exchange,
         recorded,
         blocked(outcome.failure),
-        outcome.summary.reply(),
-        outcome.failure,
+        ofListener.map(Reply::thrown).orElse(outcome.summary.reply()),
+        ofListener.orElse(outcome.failure),
         notified);
   }
 

@@ -7,6 +7,7 @@ import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.hunt.schema.MigratedSchema;
+import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
@@ -110,6 +111,7 @@ final class GeneratedCalls {
           migrations.enforce(
               gaps -> new RequestGenerator(target, writes, hunt::suspects, keep).run(queries));
       addToHunt(result, endpoints);
+
       if (target.isOutOfTime().getAsBoolean()) {
         Hunt.omitted(
             SUBJECT, "their share of the time ended before the search did; raise --time-limit");
@@ -131,6 +133,12 @@ final class GeneratedCalls {
     result.races().forEach(race -> hunt.addRace(race.first(), race.second()));
     result.repetitions().forEach(hunt::addRepetition);
     hunt.ignoreLogs(result.logTables());
+    if (Members.type("org.quartz.Scheduler")
+        .filter(type -> context.wiring().context().getBeanNamesForType(type).length > 0)
+        .isPresent()) {
+      Hunt.omitted(
+          "Quartz jobs", "they get no generated calls; call their service methods in a test");
+    }
   }
 
   /** Makes the GET routes whose writes were not reached count against the reach. */

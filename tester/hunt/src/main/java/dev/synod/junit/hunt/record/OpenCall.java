@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.record;
 
+import dev.synod.agent.hooks.CallHooks;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Uncopyable;
@@ -10,6 +11,7 @@ import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.rows.RowUse;
 import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Obstacle;
@@ -18,6 +20,8 @@ import dev.synod.junit.spring.TestTransaction;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -57,6 +61,7 @@ final class OpenCall {
   private final boolean inTransaction = TestTransaction.isActive();
   private final Queue<ObservedStatement> statements = new ConcurrentLinkedQueue<>();
   private final Set<String> listeners = ConcurrentHashMap.newKeySet();
+  private final Map<String, Throwable> listenerFailures = new ConcurrentHashMap<>();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final BackgroundWork background;
   private final Partners.Recording partnerRecording;
@@ -133,10 +138,24 @@ final class OpenCall {
   }
 
   /** Takes note of a listener of application events that runs as a part of this call. */
-  void notifies(String listener) {
+  CallHooks.Ending notifies(String listener) {
     if (!listener.equals(key)) {
       listeners.add(listener);
     }
+    return (result, thrown) -> {
+      if (thrown != null) {
+        listenerFailures.put(listener, thrown);
+      }
+    };
+  }
+
+  /** Returns the exception of a listener, which its publisher may never see. */
+  Optional<Throwable> failureOf(String listener) {
+    return Optional.ofNullable(listenerFailures.get(listener));
+  }
+
+  void sends(MethodCall mail) {
+    partnerRecording.add(mail);
   }
 
   /** Takes note of an object that the call uses, in case that it answers without SQL. */
@@ -235,7 +254,9 @@ final class OpenCall {
       }
     }
     if (result.reply().succeeded()) {
-      listeners.forEach(listener -> journal.add(new Entry.Notified(listener, result.name())));
+      listeners.stream()
+          .filter(listener -> failureOf(listener).isEmpty())
+          .forEach(listener -> journal.add(new Entry.Notified(listener, result.name())));
     }
     Place handler = result.handler();
     if (handler != null) {

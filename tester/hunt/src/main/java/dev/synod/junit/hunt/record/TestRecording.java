@@ -1,10 +1,12 @@
 package dev.synod.junit.hunt.record;
 
+import dev.synod.agent.hooks.CallHooks;
 import dev.synod.junit.hunt.record.StrayWrites.Writer;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.jdbc.ObservedStatement;
+import dev.synod.junit.outcome.MethodCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -174,10 +176,15 @@ final class TestRecording {
   }
 
   /** A listener of application events runs, but not as a call of its own. */
-  void notifies(String listener) {
+  CallHooks.@Nullable Ending notifies(String listener) {
+    OpenCall call = owner();
+    return call == null ? null : call.notifies(listener);
+  }
+
+  void sends(MethodCall mail) {
     OpenCall call = owner();
     if (call != null) {
-      call.notifies(listener);
+      call.sends(mail);
     }
   }
 

@@ -92,6 +92,11 @@ public final class RowUse {
     return rowsOf(TableAccess::modifies);
   }
 
+  /** Returns the tables of the {@link #modified} rows. */
+  public Set<String> modifiedTables() {
+    return modified().stream().map(StoredRow::table).collect(Collectors.toSet());
+  }
+
   /** Returns the rows that the call has selected by their values, as opposed to a whole table. */
   public Set<StoredRow> located() {
     return rowsOf(each -> !each.condition().isEmpty());
@@ -159,7 +164,7 @@ public final class RowUse {
 
   /** Returns whether the call writes on the strength of something that it has read. */
   public boolean isContested() {
-    return !contested().isEmpty() || !checks().isEmpty();
+    return !contested().isEmpty() || !checks().isEmpty() || !guards().isEmpty();
   }
 
   /** Returns whether a write of one call can change the result of a statement of the other. */

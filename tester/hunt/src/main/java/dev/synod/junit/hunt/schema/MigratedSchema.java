@@ -2,11 +2,13 @@ package dev.synod.junit.hunt.schema;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.writer.StartProperties;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.spring.HuntedDatabase;
 import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Schema;
 import dev.synod.junit.spring.SimulatedApplication;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -66,6 +68,8 @@ public final class MigratedSchema {
       report.accept(
           new Entry.Migrated(
               result.missing.size(), result.gaps.values().stream().distinct().toList()));
+    } else if (StartProperties.sets(context.getEnvironment(), "spring.jpa.hibernate.ddl-auto")) {
+      result.gaps.putAll(UnusedScripts.gapsIn(Path.of(".")));
     }
     return result;
   }

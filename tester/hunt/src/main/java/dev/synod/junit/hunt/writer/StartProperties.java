@@ -26,6 +26,12 @@ public final class StartProperties {
     environment.getPropertySources().addLast(new MapPropertySource(KEY, Map.of(KEY, lines)));
   }
 
+  /** Returns whether the hunt, and not the application, has set a property. */
+  public static boolean sets(Environment environment, String name) {
+    return Stream.of(environment.getProperty(KEY, String[].class, new String[0]))
+        .anyMatch(line -> line.startsWith(name + "="));
+  }
+
   /** Annotates a test with the stored properties, and returns what the user must do first. */
   static List<String> write(Environment environment, Types types) {
     String[] lines = environment.getProperty(KEY, String[].class);

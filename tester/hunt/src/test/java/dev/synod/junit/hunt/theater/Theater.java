@@ -1,5 +1,10 @@
 package dev.synod.junit.hunt.theater;
 
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -9,9 +14,13 @@ import java.util.concurrent.Semaphore;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.mail.MailSender;
+import org.springframework.mail.SimpleMailMessage;
+import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.stereotype.Service;
@@ -20,6 +29,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.SessionAttribute;
@@ -72,10 +82,49 @@ class Theater {
 
   record Applauded(int applauseId) {}
 
+  record Donated(String donor) {}
+
+  record Booed(int applauseId) {}
+
+  /** The name of the field differs from that of the JSON property. */
+  static class Tip {
+    private boolean isCash;
+
+    public void setCash(boolean cash) {
+      isCash = cash;
+    }
+  }
+
+  @Bean
+  JavaMailSenderImpl mail(@Value("${partner.port}") int port) {
+    JavaMailSenderImpl sender = new JavaMailSenderImpl();
+    sender.setHost("127.0.0.1");
+    sender.setPort(port);
+    return sender;
+  }
+
+  @Component
+  static class Doorman extends HttpFilter {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    protected void doFilter(
+        HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+        throws IOException, ServletException {
+      if (request.getRequestURI().startsWith("/jars") && request.getHeader("X-Venue") == null) {
+        response.setStatus(400);
+      } else {
+        chain.doFilter(request, response);
+      }
+    }
+  }
+
   @Service
   @Transactional
   static class Backstage {
     @Autowired Tables tables;
+
+    @Autowired MailSender mail;
 
     /** Each statement is atomic, but each instance adds the fee. */
     @Scheduled(cron = "@yearly")
@@ -120,6 +169,39 @@ class Theater {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void count(Applauded event) {
       tables.add("applause", "total", event.applauseId(), 1);
+    }
+
+    /** Correct as long as each donor has one event. */
+    @TransactionalEventListener
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void engrave(Donated event) {
+      if (tables.number("select count(*) from plaque where donor = ?", event.donor()) == 0) {
+        tables.update("insert into plaque (donor) values (?)", event.donor());
+      }
+    }
+
+    @TransactionalEventListener
+    @Transactional(propagation = Propagation.NOT_SUPPORTED)
+    public void apologize(Booed event) {
+      tables.add("applause", "total", event.applauseId(), -1);
+      throw new UnsupportedOperationException();
+    }
+
+    @Scheduled(cron = "@yearly")
+    public void announce() {
+      SimpleMailMessage message = new SimpleMailMessage();
+      message.setTo("patrons@example.com");
+      message.setText("Plays: " + tables.number("select count(*) from play"));
+      mail.send(message);
+    }
+
+    /** Writes its status row even if no option has ended. */
+    @Scheduled(fixedDelayString = "P300D", initialDelayString = "P300D")
+    public void expire() {
+      tables.update("update sweep set runs = runs + 1 where id = 1");
+      if (tables.number("select count(*) from option where state = 'OPEN' and ends < now()") > 0) {
+        tables.update("update option set state = 'EXPIRED' where id = 1");
+      }
     }
 
     public void lend(int propId) {
@@ -238,6 +320,33 @@ class Theater {
       } else {
         tables.add("till", "cash", id, -1);
       }
+    }
+
+    @PostMapping("/options/{id}")
+    public void exercise(@PathVariable int id) {
+      require(
+          tables.update("update option set state = 'SOLD' where id = ? and state = 'OPEN'", id)
+              == 1);
+    }
+
+    @PostMapping("/costumes")
+    public void sew(@RequestParam String title) {
+      tables.update("insert into costume (title) values (?)", title);
+    }
+
+    /** An actor may have four costumes, each of them once. */
+    @PostMapping("/fittings")
+    public void fit(@RequestParam int actorId, @RequestParam int costumeId) {
+      tables.number("select id from actor where id = ?", actorId);
+      tables.number("select id from costume where id = ?", costumeId);
+      require(tables.number("select count(*) from fitting where actor_id = ?", actorId) < 4);
+      tables.update("insert into fitting (actor_id, costume_id) values (?, ?)", actorId, costumeId);
+    }
+
+    @PostMapping("/jars/{id}")
+    public void tip(@PathVariable int id, @RequestBody Tip tip) {
+      require(tip.isCash);
+      tables.add("jar", "tips", id, 1);
     }
 
     @PostMapping("/cues")

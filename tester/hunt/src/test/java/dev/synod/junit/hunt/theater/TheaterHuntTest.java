@@ -81,6 +81,9 @@ class TheaterHuntTest {
     "POST /entrance, visits",
     "POST /ushers/{id}/leave, present",
     "POST /tills/{id}, cash",
+    "POST /jars/{id}, tips",
+    "POST /fittings, ''",
+    "Backstage.announce, ''",
     "Backstage.chargeRent, due",
     "Backstage.addFee, total",
     "Backstage.rate, stars"
@@ -116,6 +119,8 @@ class TheaterHuntTest {
         "POST /patrons/{id}/hold",
         "Backstage.remind",
         "Backstage.poll",
+        "Backstage.expire",
+        "Backstage.engrave",
         "Backstage.print"
       })
   void correctCodeHasNoFinding(String operation) {
@@ -135,10 +140,11 @@ class TheaterHuntTest {
   }
 
   @Test
-  void aRequestThatDoesNotEndOrIsDeniedIsNamed() {
+  void aCallThatHangsFailsOrIsDeniedIsNamed() {
     assertThat(all(Entry.NotGenerated.class))
         .extracting(each -> each.operation() + ": " + each.reason())
         .anyMatch(each -> each.matches("POST /up: .* abandoned after \\d+ s at Theater.java:\\d+"))
+        .anyMatch(each -> each.matches("Backstage.apologize: .* UnsupportedOperationException .*"))
         .anyMatch(each -> each.matches("POST /fax: .* denied a connection .*"));
   }
 
@@ -186,5 +192,24 @@ class TheaterHuntTest {
   @Test
   void eachRunStartsFromTheSameRows() {
     assertThat(all(Entry.NotTried.class)).isEmpty();
+  }
+
+  @Test
+  void aJobMeetsARequestAtARowThatIsDue() {
+    assertThat(all(Entry.Tried.class))
+        .filteredOn(each ->
+            each.trial()
+                .operations()
+                .containsAll(List.of("Backstage.expire", "POST /options/{id}")))
+        .flatMap(Entry.Tried::alarms)
+        .anyMatch(each ->
+            each.certainty() == Certainty.FINDING
+                && each.conditions().toString().contains("set ends to"));
+  }
+
+  @Test
+  void aRaceThatNeedsTheSameEventTwiceIsAQuestion() {
+    assertThat(alarms("Backstage.engrave", Certainty.QUESTION))
+        .anyMatch(each -> each.doubt().contains("publishes this event twice"));
   }
 }

@@ -1,0 +1,56 @@
+package dev.synod.junit.hunt.schema;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The SQL files with which a project may create by hand the tables that a hunt has generated. */
+final class UnusedScripts {
+  private static final int MAX_DEPTH = 6;
+  private static final long MAX_BYTES = 10_000_000;
+  private static final Pattern UNIQUE_KEY =
+      Pattern.compile(
+          "(?i)\\b(?:(?:create|alter)\\s+table(?=[^;]*\\bunique\\b)"
+              + "|create\\s+unique\\s+index[^;]*?\\bon)\\s+(?:(?:if|not|exists|only)\\s+)*"
+              + "(?:[^\\s(]+\\.)?[`\"]?(\\w+)");
+
+  private UnusedScripts() {}
+
+  /**
+   * Returns a reason, as in {@link SchemaGaps}, for each table to which a file gives a unique key.
+   */
+  static Map<String, String> gapsIn(Path project) {
+    Map<String, String> gaps = new TreeMap<>();
+    try (Stream<Path> files =
+        Files.find(
+            project,
+            MAX_DEPTH,
+            (file, about) ->
+                about.isRegularFile()
+                    && about.size() <= MAX_BYTES
+                    && Tables.lower(file.toString()).endsWith(".sql"))) {
+      for (Path file : files.sorted().toList()) {
+        String reason =
+            ("%s has a unique key for this table, but the hunt did not run that file. To use it,"
+                    + " pass -Dspring.sql.init.schema-locations=file:%<s after --.")
+                .formatted(project.relativize(file));
+        // Without its zero bytes, a file in UTF-16 reads like one in ASCII.
+        UNIQUE_KEY
+            .matcher(Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", ""))
+            .results()
+            .forEach(each -> gaps.putIfAbsent(Tables.lower(each.group(1)), reason));
+      }
+    } catch (IOException | UncheckedIOException unreadable) {
+      gaps.put(
+          SchemaGaps.ALL_TABLES,
+          "The hunt could not read the project's SQL files: " + unreadable + ".");
+    }
+    return gaps;
+  }
+}

@@ -1,11 +1,9 @@
 package dev.synod.junit.hunt;
 
 import dev.synod.junit.diagnosis.Account;
-import dev.synod.junit.hunt.call.ServiceCall;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Place;
-import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.hunt.schema.SchemaGaps;
 import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.serial.Deviation;
@@ -16,11 +14,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the failures and doubts of one trial into results, without the recorded secrets. */
 final class Alarms {
@@ -38,9 +34,6 @@ final class Alarms {
               + "conditional UPDATE whose row count you check, or with a unique key for "
               + "the period. Alternatively, run each occurrence once, with the starter's "
               + "@Recurring.");
-
-  private static final String EQUAL_EVENTS =
-      "This is harmless unless the application publishes this event twice for the same row.";
 
   private final Script script;
   private final SchemaGaps gaps;
@@ -61,7 +54,7 @@ final class Alarms {
     boolean repeatsJob = script.isOneOccurrence() && symptom == Symptom.REPEATED_REQUEST;
     Account.Cause cause = repeatsJob ? REPEATED_JOB : account.cause();
     String ofCalls =
-        script.doubt().isEmpty() && restsOnEqualEvents(cause) ? EQUAL_EVENTS : script.doubt();
+        script.doubt().isEmpty() ? HarmlessCauses.of(script, evidence).orElse("") : script.doubt();
     String doubt = ofCalls.isEmpty() ? gaps.doubt(evidence).orElse("") : ofCalls;
     Alarm.Certainty certainty =
         switch (symptom.severity()) {
@@ -120,17 +113,6 @@ final class Alarms {
         false,
         List.of(),
         conditions());
-  }
-
-  /**
-   * An event usually occurs once for its subject, but any two events for a row can lose an update.
-   */
-  private boolean restsOnEqualEvents(Account.@Nullable Cause cause) {
-    return script.trial().kind() == Trial.Kind.RACE
-        && Set.copyOf(script.trial().operations()).size() == 1
-        && script.host().call() instanceof ServiceCall call
-        && call.invocation().publishes()
-        && (cause == null || !cause.isLostUpdate());
   }
 
   private List<String> conditions() {
@@ -225,7 +207,8 @@ final class Alarms {
   static List<Place> places(Account account) {
     return stepsAtFault(account).stream()
         .sorted(
-            Comparator.comparing((Account.Line line) -> !line.marked())
+            Comparator.comparing(HarmlessCauses::loadsUser)
+                .thenComparing(line -> !line.marked())
                 .thenComparing(line -> !line.marked() && !line.writes()))
         .map(line -> stackOf(line).getFirst())
         .distinct()

@@ -3,9 +3,11 @@ package dev.synod.junit.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.junit.diagnosis.Account;
+import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Place;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AlarmsTest {
@@ -60,5 +62,47 @@ class AlarmsTest {
                 step(true, at("Dao", 9), at("Users", 83), at("Users", 0), at("Api", 5)),
                 step(true, at("Users", 0), at("Api", 5))))
         .containsExactly("Dao:9", "Users:83");
+  }
+
+  @Test
+  void aStaleAuthenticationIsHarmlessOnlyIfTheSerialOrderRefusesTheCredentials() {
+    Account account =
+        new Account(
+            List.of(),
+            null,
+            List.of(line("a", true, "loadUserByUsername", 9), line("a", true, "rename", 20)));
+
+    assertThat(HarmlessCauses.outlivesCredentials(account, serialResult("status 401"))).isTrue();
+    assertThat(HarmlessCauses.outlivesCredentials(account, serialResult("status 409"))).isFalse();
+    assertThat(Alarms.places(account).getFirst().method()).isEqualTo("rename");
+  }
+
+  private static List<Difference> serialResult(String result) {
+    return List.of(
+        new Difference(
+            Difference.Part.RESPONSE,
+            Difference.Kind.CHANGED,
+            "a",
+            "",
+            List.of(new Difference.Column("result", "status 200", result))));
+  }
+
+  @Test
+  void startupCodeThatSendsStoredRowsIsNoExcuse() {
+    Event send = new Event.Call(Event.Target.BROKER, "sends orders", true, "", List.of());
+    Event query =
+        new Event.Statement(1, "select 1", true, 0, new Event.Result.Updated(0), List.of());
+
+    assertThat(HarmlessCauses.sendsAtEachStart(startup(send))).isTrue();
+    assertThat(HarmlessCauses.sendsAtEachStart(startup(query, send))).isFalse();
+  }
+
+  private static Account startup(Event... events) {
+    return new Account(
+        List.of(),
+        null,
+        Stream.of(events)
+            .map(each -> new Account.Line("application", each, false, true, List.of()))
+            .toList());
   }
 }

@@ -170,6 +170,18 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                 read.at()));
   }
 
+  /**
+   * Returns the message that the thread of a statement is handling. Two different messages are
+   * different work.
+   */
+  private Optional<Event> messageOf(Access access) {
+    return lines.subList(0, access.at()).reversed().stream()
+        .filter(each -> each.thread().equals(access.thread()))
+        .map(each -> each.event())
+        .filter(Event.Delivery.class::isInstance)
+        .findFirst();
+  }
+
   private Optional<Diagnosis> duplicateWork(Access read, Access write) {
     for (int at = read.at(); at < lines.size(); at++) {
       if (lines.get(at).thread().equals(read.thread())
@@ -177,7 +189,11 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
           && own.changed()
           && own.target().hasEffects()) {
         Optional<Integer> same = call(write.thread(), 0, call -> call.what().equals(own.what()));
-        if (same.isPresent() && !read.isEmpty() && write.shape().verb() != Verb.INSERT) {
+        if (same.isPresent()
+            && !read.isEmpty()
+            && Stream.of(read, write).flatMap(each -> messageOf(each).stream()).distinct().count()
+                < 2
+            && write.shape().verb() != Verb.INSERT) {
           return found(
               Anomaly.DUPLICATE_WORK,
               "%s and %s found the same work, and both did it."

@@ -320,6 +320,20 @@ class ExplanationTest {
   }
 
   @Test
+  void twoDifferentMessagesAreNoDuplicateWork() {
+    for (String listener : List.of("a", "b")) {
+      add(listener, new Event.Delivery("payment " + listener));
+      read(listener, "select balance from wallet where id=1");
+    }
+    for (String listener : List.of("a", "b")) {
+      call(listener, Target.SERVICE, "POST /points");
+      commit(listener, "update wallet set balance=2 where id=1");
+    }
+
+    assertNames(Anomaly.LOST_UPDATE);
+  }
+
+  @Test
   void aLockThatEndsInsideTheTransactionIsNamed() {
     for (String name : List.of("ann", "bob")) {
       call(name, Target.SERVICE, "Locks.lock(7, " + name + ")");

@@ -35,9 +35,13 @@ public final class FindingOptions {
     return format;
   }
 
+  public Optional<Path> settingsFile(Supplier<Optional<Path>> found) {
+    return Optional.ofNullable(settingsFile).or(found);
+  }
+
   /** Reads the file that the option names, or else the one that the command finds. */
   public Settings settings(Supplier<Optional<Path>> found) throws DocumentException {
-    Optional<Path> file = Optional.ofNullable(settingsFile).or(found);
+    Optional<Path> file = settingsFile(found);
     return file.isPresent() ? Settings.read(file.get()) : Settings.NONE;
   }
 }

@@ -62,6 +62,10 @@ record DatabaseReview(ReviewOptions options, LiveOptions live, Terminal terminal
 
   int run(Interrupt interrupt, Map<String, String> environment) throws DocumentException {
     Gate gate = options.gate(live);
+    if (options.since().isPresent()) {
+      throw new BadInputException(
+          "--since compares files in Git; omit it to review a running database");
+    }
     if (gate.failOnSuspicion()) {
       throw new BadInputException("--fail-on-suspicion needs source files, not a running database");
     }

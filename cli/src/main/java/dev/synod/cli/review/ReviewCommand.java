@@ -5,6 +5,10 @@ import dev.synod.cli.terminal.Completable;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.design.document.DocumentException;
+import dev.synod.review.change.Baseline;
+import dev.synod.review.change.HistoryException;
+import dev.synod.review.change.Snapshot;
+import dev.synod.review.findings.Report;
 import dev.synod.review.verdict.FileReview;
 import dev.synod.review.verdict.Gate;
 import dev.synod.review.verdict.Reviewed;
@@ -13,7 +17,10 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,6 +32,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Examples:",
       "  ./synod review my-service",
+      "  ./synod review --since origin/main --fail-on-suspicion",
       "  ./synod review postgresql://synod@db/shop --format json",
       "",
       "Exit status: 0 no violation found, 1 a requirement is violated or something is failing,",
@@ -63,13 +71,30 @@ public final class ReviewCommand implements Callable<Integer>, Completable {
           "--alerts needs a running database: a URL, or a directory created by init --from");
     }
     List<Path> paths = options.arguments().stream().map(Path::of).toList();
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    Optional<String> ref = options.since();
+    if (ref.isEmpty()) {
+      return review(paths, today, report -> report);
+    }
+    String searchPath = Objects.requireNonNullElse(System.getenv("PATH"), "");
+    try (Snapshot snapshot = Snapshot.of(ref.get(), paths, searchPath)) {
+      Baseline baseline =
+          Baseline.of(snapshot, options.settingsFile(), options.requirementsFile(), today);
+      return review(paths, today, baseline::subtractFrom);
+    } catch (HistoryException unavailable) {
+      throw new BadInputException("--since: " + unavailable.getMessage());
+    }
+  }
+
+  private int review(List<Path> paths, LocalDate today, UnaryOperator<Report> selection)
+      throws DocumentException {
     FileReview review =
         FileReview.read(paths, file -> true, options.settings(), options.requirements());
     review
         .missingInput("Compose file, Spring configuration or databases.txt")
         .ifPresent(ReviewCommand::reject);
     Gate gate = options.gate(live);
-    Reviewed reviewed = review.judge(gate, LocalDate.now(ZoneOffset.UTC));
+    Reviewed reviewed = review.judge(gate, selection.apply(review.report(today)));
     options.print(terminal, reviewed.report(), true);
     review.missingInfrastructure(gate).ifPresent(ReviewCommand::reject);
     return ReviewOptions.status(reviewed, gate);

@@ -5,6 +5,7 @@ import dev.synod.cli.findings.FindingOptions;
 import dev.synod.cli.terminal.ExitStatus;
 import dev.synod.cli.terminal.InputFiles;
 import dev.synod.cli.terminal.Json;
+import dev.synod.cli.terminal.OutputFiles;
 import dev.synod.cli.terminal.PageText;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.Version;
@@ -19,6 +20,9 @@ import dev.synod.review.findings.Report;
 import dev.synod.review.findings.Settings;
 import dev.synod.review.verdict.Gate;
 import dev.synod.review.verdict.Reviewed;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +69,21 @@ final class ReviewOptions {
       description = "Show all suspicions, stores and findings, with downtimes and reasons.")
   private boolean details;
 
+  @Option(
+      names = "--since",
+      paramLabel = "REF",
+      description =
+          "Report only what was added since this branch left a Git ref, such as origin/main,"
+              + " including uncommitted changes.")
+  private @Nullable String since;
+
+  @Option(names = "--sarif", paramLabel = "FILE", description = "Also write the report as SARIF.")
+  private @Nullable Path sarifFile;
+
+  Optional<String> since() {
+    return Optional.ofNullable(since);
+  }
+
   List<String> arguments() {
     return arguments;
   }
@@ -91,6 +110,26 @@ final class ReviewOptions {
             .forEach(terminal::line);
       }
     }
+    if (sarifFile != null) {
+      requireReplaceable(sarifFile);
+      String sarif = Json.text(document.sarif(Version.TEXT, failOnSuspicion));
+      OutputFiles.write(Path.of(""), sarifFile.toString(), sarif + "\n", terminal);
+    }
+  }
+
+  /** A user who takes the option for a format would otherwise lose the file to review. */
+  private static void requireReplaceable(Path file) {
+    if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      String beginning = new String(InputFiles.bytes(file, 200), StandardCharsets.UTF_8);
+      if (beginning.isEmpty() || beginning.contains("sarif-2.1.0")) {
+        return;
+      }
+    }
+    OutputFiles.requireNone(file);
+  }
+
+  Optional<Path> settingsFile() {
+    return findings.settingsFile(() -> inputs().settings());
   }
 
   Settings settings() throws DocumentException {
@@ -98,15 +137,19 @@ final class ReviewOptions {
   }
 
   @Nullable Requirements requirements() throws DocumentException {
+    Optional<Path> file = requirementsFile();
+    return file.isPresent() ? RequirementsReader.read(file.get()) : null;
+  }
+
+  Optional<Path> requirementsFile() throws DocumentException {
     if (requirementsFile != null) {
-      return RequirementsReader.read(InputFiles.requirements(requirementsFile));
+      return Optional.of(InputFiles.requirements(requirementsFile));
     }
     // A nightly job must not start to pass because its requirements have disappeared.
     if (DatabaseList.isIn(Path.of(arguments.getFirst()))) {
-      return RequirementsReader.read(Path.of(arguments.getFirst(), "requirements.yaml"));
+      return Optional.of(Path.of(arguments.getFirst(), "requirements.yaml"));
     }
-    Optional<Path> file = inputs().requirements();
-    return file.isPresent() ? RequirementsReader.read(file.get()) : null;
+    return inputs().requirements();
   }
 
   private ReviewInputs inputs() {

@@ -179,7 +179,8 @@ class CoverageTest {
     write("compose.test.yaml", COMPOSE);
     write("app/pom.xml", "");
     write("app/compose.yaml", COMPOSE);
-    assertThat(review("--fail-on-risk").status()).isEqualTo(ExitStatus.DONE);
+    assertThat(review("--fail-on-risk").status()).isEqualTo(ExitStatus.UNKNOWN);
+    assertThat(review().status()).isEqualTo(ExitStatus.DONE);
     assertThat(review().out()).contains("Left out 3 development containers");
     assertThat(json().get("findings")).isEmpty();
 

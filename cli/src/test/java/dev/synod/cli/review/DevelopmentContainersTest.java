@@ -118,6 +118,7 @@ class DevelopmentContainersTest {
   @Large
   void theUsualFileOfADeveloperTakesOneLine(String setting) throws IOException {
     repository.write("compose.yaml", PUBLISHED.formatted(setting));
+    repository.write(DeskSource.FILE, DeskSource.with("", ""));
 
     assertThat(repository.review("--fail-on-risk").status()).isEqualTo(ExitStatus.DONE);
     assertThat(repository.review().out()).contains("Left out 1").doesNotContain("compose/db");

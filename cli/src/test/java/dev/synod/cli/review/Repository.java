@@ -1,10 +1,15 @@
 package dev.synod.cli.review;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.synod.cli.Synod;
 import dev.synod.review.findings.Settings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,5 +36,24 @@ record Repository(Path directory) {
   /** Accepts all findings, so that only what was not judged can fail a gate. */
   void acceptFindings() throws IOException {
     write(Settings.FILE, "accept: [{finding: '*', reason: known}]");
+  }
+
+  /** Runs Git without the user's configuration. */
+  void git(String... arguments) throws IOException {
+    List<String> command =
+        new ArrayList<>(List.of("git", "-c", "user.name=A", "-c", "user.email=a@example.com"));
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+    builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+    builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
+    Process git = builder.start();
+    String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(git.onExit().join().exitValue()).as(output).isZero();
+  }
+
+  void commit() throws IOException {
+    git("add", "--all");
+    git("commit", "--allow-empty", "--message=Change");
   }
 }

@@ -155,4 +155,16 @@ class SuspicionsInReviewTest {
     assertThat(repository.review().out())
         .containsIgnoringWhitespaces("no production store was judged");
   }
+
+  @Test
+  @Large
+  void aPropertiesFileAloneDoesNotPassAGate() throws IOException {
+    Files.delete(loans);
+    repository.write("application.properties", "spring.application.name=loans");
+    assertThat(status()).isEqualTo(ExitStatus.DONE);
+    assertThat(status("--fail-on-risk")).isEqualTo(ExitStatus.UNKNOWN);
+
+    accept("application:source-not-read");
+    assertThat(status("--fail-on-risk")).isEqualTo(ExitStatus.DONE);
+  }
 }

@@ -43,5 +43,11 @@ public enum Trait {
   SMTP,
   DYNAMODB,
   MONGODB,
-  REDIS
+  REDIS,
+  /** Returns another value each time. */
+  RANDOM,
+  /** Returns the present time, in seconds or a finer unit. */
+  CLOCK,
+  /** The lazy read of an association. */
+  LAZY
 }

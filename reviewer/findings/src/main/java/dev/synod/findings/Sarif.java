@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +34,15 @@ public record Sarif(String tool, String version, Path files, Path root) {
   /** Returns a log with one run. */
   public ObjectNode log(
       List<Finding> findings, List<Notification> notifications, boolean completed) {
+    return log(findings, notifications, completed, Set.of());
+  }
+
+  /** Returns a log in which the findings with some IDs were accepted in the source itself. */
+  public ObjectNode log(
+      List<Finding> findings,
+      List<Notification> notifications,
+      boolean completed,
+      Set<String> acceptedInSource) {
     Map<String, Rule> rules = new LinkedHashMap<>();
     findings.forEach(each -> rules.putIfAbsent(each.rule().id(), each.rule()));
     ObjectNode log =
@@ -49,7 +59,7 @@ public record Sarif(String tool, String version, Path files, Path root) {
         .addObject()
         .put("executionSuccessful", completed)
         .set("toolExecutionNotifications", array(notifications, this::notification));
-    run.set("results", array(findings, this::result));
+    run.set("results", array(findings, (each, node) -> result(each, acceptedInSource, node)));
     return log;
   }
 
@@ -69,7 +79,7 @@ public record Sarif(String tool, String version, Path files, Path root) {
     }
   }
 
-  private void result(Finding result, ObjectNode node) {
+  private void result(Finding result, Set<String> acceptedInSource, ObjectNode node) {
     node.put("ruleId", result.rule().id()).put("level", level(result.level()));
     message(node, text(result));
     Location at = result.fixes().stream().map(Fix::location).findFirst().orElse(result.location());
@@ -87,7 +97,7 @@ public record Sarif(String tool, String version, Path files, Path root) {
     if (result.acceptance() != null) {
       node.putArray("suppressions")
           .addObject()
-          .put("kind", "external")
+          .put("kind", acceptedInSource.contains(result.id()) ? "inSource" : "external")
           .put("status", "accepted")
           .put("justification", result.acceptance());
     }

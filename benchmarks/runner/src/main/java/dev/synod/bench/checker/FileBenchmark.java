@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * How long {@code synod check} and other checkers take for the same file, each in a process of its
  * own. All have to give the verdict that the file was made for.
  */
-final class FileBenchmark {
+public final class FileBenchmark {
 
   private static final int ROUNDS = 3;
 
@@ -28,7 +28,7 @@ final class FileBenchmark {
   private static final String HOLDS = "  holds";
 
   /** The launcher starts {@code synod check} with these, too. */
-  static final List<String> LATE_OPTIMIZATION =
+  public static final List<String> LATE_OPTIMIZATION =
       List.of(
           "-XX:Tier4InvocationThreshold=150000",
           "-XX:Tier4MinInvocationThreshold=18000",

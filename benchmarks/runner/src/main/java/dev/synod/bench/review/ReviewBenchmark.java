@@ -1,5 +1,6 @@
 package dev.synod.bench.review;
 
+import dev.synod.bench.checker.FileBenchmark;
 import dev.synod.design.document.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,10 +112,10 @@ public final class ReviewBenchmark {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));
+    command.addAll(1, FileBenchmark.LATE_OPTIMIZATION);
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command).redirectOutput(output.toFile()).start();
   }

@@ -35,7 +35,8 @@ class ToolsAndCommandsTest {
       check --output: the tool is read-only
       partition --output: the tool is read-only
       quorum --output: the tool is read-only
-      review --alerts: the tool is read-only
+      review --alerts --sarif: the tool is read-only
+      review --since: would read Git data outside the permitted directories
       review --details: the result has the details, in pages
       review --strict --fail-on-risk --fail-on-suspicion: select an exit status
       hunt --strict: selects an exit status

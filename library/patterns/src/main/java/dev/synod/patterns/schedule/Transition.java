@@ -123,7 +123,6 @@ final class Transition {
 
   /** Adds the due occurrences to the owed ones, and skips the oldest of those that are too many. */
   private void collect(Recurrence recurrence) {
-
     Deque<Instant> owed = new ArrayDeque<>(state.progress().owed());
     for (int steps = 0; steps < MAX_STEPS && isBehind(); steps++) {
       Instant due = state.progress().next().orElseThrow();

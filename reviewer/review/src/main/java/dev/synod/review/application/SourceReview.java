@@ -10,6 +10,7 @@ import dev.synod.review.application.project.Service;
 import dev.synod.review.application.project.Services;
 import dev.synod.review.application.rules.Rules;
 import dev.synod.review.application.rules.Suspicion;
+import dev.synod.review.application.rules.SuspicionList;
 import dev.synod.review.application.syntax.JavaParser;
 import dev.synod.review.application.syntax.Program;
 import dev.synod.review.application.trace.TracedService;
@@ -17,9 +18,7 @@ import dev.synod.review.source.SourceFile;
 import dev.synod.review.source.Sources;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,12 @@ public record SourceReview(
     /** An entry point whose calls were followed only up to a limit or a failure. */
     TOO_COMPLEX,
     /** A bean that no known entry point calls, or that only an inactive profile has. */
-    NOT_REACHED
+    NOT_REACHED,
+    /**
+     * A lock that is trusted, although its key is not known, or it is conditional or follows the
+     * read.
+     */
+    UNVERIFIED_LOCK
   }
 
   /** Reads the services among the files of a review. No code of the repository runs. */
@@ -75,7 +79,7 @@ public record SourceReview(
   static SourceReview of(Supplier<List<Service>> finder) {
     JavaParser parser = new JavaParser();
     List<Application> applications = new ArrayList<>();
-    Map<String, Suspicion> suspicions = new LinkedHashMap<>();
+    SuspicionList suspicions = new SuspicionList();
     Set<Unread> unread = new LinkedHashSet<>();
     List<Service> services = new ArrayList<>();
     attempt(Path.of(""), unread, () -> services.addAll(finder.get()));
@@ -91,13 +95,15 @@ public record SourceReview(
                     traced.operations(),
                     traced.tables().entities(),
                     traced.program().imports()));
-            // The cause may be in a module that several services share.
-            Rules.apply(traced, failed -> unread.add(partlyFollowed(failed)))
-                .forEach(each ->
-                    suspicions.merge(
-                        each.id() + each.location(),
-                        services.size() > 1 ? each.in(service.name()) : each,
-                        Suspicion::withOccurrencesOf));
+
+            Rules.apply(
+                    traced,
+                    failed -> unread.add(partlyFollowed(failed)),
+                    lock ->
+                        unread.add(
+                            new Unread(Reason.UNVERIFIED_LOCK, lock.location(), lock.name())))
+                .forEach(
+                    each -> suspicions.add(services.size() > 1 ? service.name() + "/" : "", each));
             unread.addAll(unreadIn(traced));
           };
       attempt(service.directory(), unread, analysis);
@@ -107,10 +113,7 @@ public record SourceReview(
         .forEach(
             each -> unread.add(new Unread(Reason.INVALID_FILE, each.location(), each.reason())));
     return new SourceReview(
-        applications,
-        suspicions.values().stream().sorted(Comparator.comparing(Suspicion::fault)).toList(),
-        parser.parsedFiles(),
-        List.copyOf(unread));
+        applications, suspicions.ranked(), parser.parsedFiles(), List.copyOf(unread));
   }
 
   /** Reports a failed analysis as unread source, so that the rest of the review remains. */

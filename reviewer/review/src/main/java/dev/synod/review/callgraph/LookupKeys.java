@@ -23,9 +23,6 @@ final class LookupKeys {
   /** Requirements reserve the name {@code value}. */
   private static final String COLUMN = "(?!value$)[A-Za-z]\\w{0,63}";
 
-  /** The keywords of a derived query that test for equality. */
-  private static final String EQUALITY = "((is)?in|is|equals)?((all)?ignor(e|ing)case)?$";
-
   private final Map<Owner, String> primaryKeys = new HashMap<>();
   private final Map<Owner, Set<Target>> lookups = new HashMap<>();
 
@@ -44,7 +41,7 @@ final class LookupKeys {
     if (!primary.equals("id") && primary.matches(COLUMN)) {
       primaryKeys.put(table, primary);
     }
-    Stream<String> columns = access.rows().condition().stream();
+    Stream<String> columns = access.rows().key().keySet().stream();
     List<String> key =
         (entity == null ? columns : columns.flatMap(each -> fieldOf(each, entity)))
             .filter(each -> each.matches(COLUMN))
@@ -64,10 +61,10 @@ final class LookupKeys {
     return known.contains(keyed) ? keyed : plain;
   }
 
-  /** An association is selected by its {@code id}. A range or a pattern gives no field. */
+  /** An association is selected by its {@code id}. */
   private static Stream<String> fieldOf(String column, Entity entity) {
-    String tested = column.replaceFirst(EQUALITY, "");
-    return Stream.of(column, tested, tested.replaceFirst("id$", ""))
+
+    return Stream.of(column, column.replaceFirst("id$", ""))
         .flatMap(each -> Stream.ofNullable(entity.fields().get(each)))
         .limit(1);
   }

@@ -414,6 +414,7 @@ public final class SourceSystem {
   private void noteUnread(SourceReview.Unread unread) {
     String file = String.valueOf(Path.of(unread.location().file()).getFileName());
     switch (unread.reason()) {
+      case UNVERIFIED_LOCK -> {}
       case KOTLIN, INVALID_FILE -> note("Kotlin and invalid files were not read", file);
       case UNKNOWN_EFFECTS -> note("Calls with unknown effects are left out", unread.detail());
       case TOO_COMPLEX -> note("Calls were followed only in part", unread.detail());

@@ -14,6 +14,7 @@ import dev.synod.review.design.DesignFiles;
 import dev.synod.review.helm.HelmFiles;
 import dev.synod.review.kubernetes.ManifestFiles;
 import dev.synod.review.server.ServerFiles;
+import dev.synod.review.source.Documents;
 import dev.synod.review.source.Environments;
 import dev.synod.review.source.Inventory;
 import dev.synod.review.source.Inventory.Skipped;
@@ -185,6 +186,9 @@ public final class Discovery {
           throw invalid;
         }
         skipped.add(Skipped.unreadable(invalid));
+      } catch (OutOfMemoryError tooLarge) {
+        // Only YAML and JSON trees have a budget. What the reader built is garbage by now.
+        skipped.add(Skipped.unreadable(file.location(), Documents.EXCEEDS_HEAP));
       }
     }
     List<Inventory> parts = new ArrayList<>();

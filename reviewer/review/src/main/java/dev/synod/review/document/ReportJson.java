@@ -11,13 +11,17 @@ import dev.synod.engines.store.Downtime;
 import dev.synod.engines.store.Loss;
 import dev.synod.findings.Finding;
 import dev.synod.review.application.SourceReview.Unread;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
+import dev.synod.review.findings.AcceptedOccurrences.Decision;
 import dev.synod.review.findings.Gap;
 import dev.synod.review.findings.Report;
 import dev.synod.review.findings.SourceFindings;
 import dev.synod.review.findings.Wording;
 import dev.synod.review.source.Inventory;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -56,16 +60,17 @@ public final class ReportJson {
         .forEach(each -> skipped(each, skipped.addObject().put("development", true)));
     json.set("skipped", skipped);
     source(report.source(), json);
+    if (report.since() != null) {
+      json.putObject("since")
+          .put("commit", report.since().commit())
+          .put("omitted", report.since().omitted());
+    }
     report.notes().forEach(json.putArray("notes")::add);
     return json;
   }
 
   private static void source(SourceFindings source, ObjectNode json) {
-    json.set(
-        "suspicions",
-        array(
-            source.review().suspicions(),
-            (each, node) -> suspicion(each, identified(each.id(), source, node))));
+    json.set("suspicions", array(source.suspicions(), (each, node) -> group(each, source, node)));
     ObjectNode read =
         json.putObject("source")
             .put("files", source.review().files())
@@ -85,6 +90,33 @@ public final class ReportJson {
     return node;
   }
 
+  private static void group(Suspicion suspicion, SourceFindings source, ObjectNode node) {
+    node.put("id", suspicion.id());
+    List<Decision> decisions =
+        suspicion.occurrences().stream().flatMap(each -> source.decision(each).stream()).toList();
+    if (decisions.size() == suspicion.occurrences().size()) {
+      node.put(
+          "accepted",
+          decisions.stream().map(Decision::reason).distinct().collect(Collectors.joining(" ")));
+    }
+    suspicion(suspicion, node);
+    // The released key "occurrences" lists entry points.
+    node.set("sites", array(suspicion.occurrences(), (each, site) -> site(each, source, site)));
+  }
+
+  private static void site(Occurrence occurrence, SourceFindings source, ObjectNode node) {
+    node.put("id", occurrence.id())
+        .put("rule", occurrence.fault().rule())
+        .put("message", occurrence.problem())
+        .put("fix", occurrence.fix());
+    locate(occurrence.location(), node);
+    occurrence.doubts().forEach(node.putArray("doubts")::add);
+    source
+        .decision(occurrence)
+        .ifPresent(each ->
+            node.put("accepted", each.reason()).put("acceptedBy", Wording.key(each.kind())));
+  }
+
   private static void suspicion(Suspicion suspicion, ObjectNode node) {
     node.put("rule", suspicion.fault().rule())
         .put("subject", suspicion.subject())
@@ -99,7 +131,7 @@ public final class ReportJson {
             suspicion.path(),
             (step, each) -> locate(step.location(), each.put("name", step.name()))));
     ArrayNode occurrences = node.putArray("occurrences");
-    for (Suspicion.Occurrence each : suspicion.occurrences()) {
+    for (Occurrence.Caller each : suspicion.callers()) {
       occurrences
           .addObject()
           .put("entryPoint", each.entry().name())

@@ -14,13 +14,16 @@ import dev.synod.report.html.Markup;
 import dev.synod.report.html.Table;
 import dev.synod.review.application.SourceReview.Reason;
 import dev.synod.review.application.SourceReview.Unread;
+import dev.synod.review.findings.AcceptedOccurrences;
 import dev.synod.review.findings.Gap;
 import dev.synod.review.findings.Report;
+import dev.synod.review.findings.Settings;
 import dev.synod.review.findings.SourceFindings;
 import dev.synod.review.findings.Wording;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,6 +35,7 @@ public final class ReviewDocument {
   private static final int SCREEN_LINES = 50;
   private static final int SCREEN_COLUMNS = 100;
   private static final int MOST_GAPS = 3;
+  private static final int MOST_COVERED = 5;
 
   /** The order in which a screen is filled. */
   private static final List<Quota<Priority>> QUOTAS =
@@ -112,8 +116,9 @@ public final class ReviewDocument {
             List.of(report.source().limits()))
         .flatMap(List::stream)
         .forEach(note -> all.add(new Notification(Level.UNKNOWN, note, null)));
+    Set<String> inSource = report.source().coveredBy(AcceptedOccurrences.Kind.COMMENT).keySet();
     return new Sarif("Synod", version, Path.of(""), Path.of(""))
-        .log(report.allFindings(ofSource), all, true);
+        .log(report.allFindings(ofSource), all, true, inSource);
   }
 
   /** A terminal wraps an identifier that is longer than a line. */
@@ -140,7 +145,8 @@ public final class ReviewDocument {
     SourceFindings source = report.source();
     FindingSection findings = new FindingSection(report, details);
     if (ofFiles) {
-      parts.add(new SuspicionSection(source.openSuspicions(), details).part());
+      parts.add(
+          new SuspicionSection(source.openSuspicions(), details, report.since() != null).part());
       parts.add(Overview.table(report, details));
       parts.add(paragraphs(Overview.uncertainties(report), Priority.EXPLANATION));
       parts.add(paragraphs(Overview.assumptions(report), Priority.EXPLANATION));
@@ -149,6 +155,7 @@ public final class ReviewDocument {
     parts.add(findings.findings());
     parts.add(Part.of(Groups.ofStores(report.stores()), Priority.DETAIL, ReviewDocument::stores));
     parts.add(findings.sources());
+    parts.add(broadAcceptances(details || report.since() != null));
     parts.add(Part.whole(Priority.REQUIRED, () -> new Block.Heading("Scope")));
     List<String> unreadable =
         Stream.concat(gaps(Gap::isUnreadableFile).stream(), unread(true).stream()).toList();
@@ -171,6 +178,22 @@ public final class ReviewDocument {
     }
     parts.add(paragraphs(report.notes(), Priority.NOTE));
     return new Document<>(parts, List.of());
+  }
+
+  private Part<Priority> broadAcceptances(boolean complete) {
+    int most = complete ? Integer.MAX_VALUE : MOST_COVERED;
+    List<String> all =
+        report.source().coveredBy(AcceptedOccurrences.Kind.BROAD).entrySet().stream()
+            .map(each -> each.getKey() + " covers " + Groups.some(each.getValue(), most))
+            .toList();
+    String advice =
+        "These also accept later faults. Replace them in "
+            + Settings.FILE
+            + " with the IDs that they cover.";
+    return Priority.part(
+        all,
+        each -> complete ? Priority.REQUIRED : Priority.SUSPICION,
+        shown -> Markup.all(list("Broad acceptances", all).apply(shown), Block.paragraph(advice)));
   }
 
   private List<String> gaps(Predicate<Gap> included) {

@@ -7,13 +7,18 @@ import dev.synod.report.html.Block;
 import dev.synod.report.html.Block.Entry.Detail;
 import dev.synod.report.html.Block.Entry.Name;
 import dev.synod.report.html.Markup;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The open suspicions about the application. */
-record SuspicionSection(List<Suspicion> suspicions, boolean details) {
+/**
+ * The open suspicions about the application.
+ *
+ * @param ofChange whether they are those of one change, which are never shortened
+ */
+record SuspicionSection(List<Suspicion> suspicions, boolean details, boolean ofChange) {
 
   private static final int MOST_PLACES = 2;
   private static final int MOST_IDS = 5;
@@ -24,13 +29,22 @@ record SuspicionSection(List<Suspicion> suspicions, boolean details) {
         Groups.by(suspicions, Suspicion::fault).stream().map(List::getFirst).toList();
     return Priority.part(
         suspicions,
-        each -> leading.contains(each) ? Priority.SUSPICION : Priority.MINOR,
+        each -> priority(each, leading),
         shown ->
             Markup.all(
                 new Block.Heading(
                     "Suspicions from reading the source (synod hunt can confirm them)"),
                 Markup.all(shown.stream().map(this::entry).toList()),
                 omitted(shown)));
+  }
+
+  private Priority priority(Suspicion suspicion, List<Suspicion> leading) {
+    if (ofChange) {
+      return Priority.REQUIRED;
+    }
+    return leading.contains(suspicion) && !suspicion.hasLowRank()
+        ? Priority.SUSPICION
+        : Priority.MINOR;
   }
 
   private Markup omitted(List<Suspicion> shown) {
@@ -50,18 +64,33 @@ record SuspicionSection(List<Suspicion> suspicions, boolean details) {
 
   private Block entry(Suspicion suspicion) {
     int most = details ? Integer.MAX_VALUE : MOST_PLACES;
-    List<String> places = suspicion.otherPlaces().stream().map(this::place).toList();
+    List<Occurrence> occurrences = suspicion.occurrences();
+    List<String> ids =
+        occurrences.stream()
+            .map(each -> each.id() + " " + remark(each.location(), !each.doubts().isEmpty()))
+            .toList();
+    List<String> places =
+        suspicion.otherPlaces().stream()
+            .filter(at -> occurrences.stream().map(Occurrence::location).noneMatch(at::equals))
+            .map(this::place)
+            .toList();
     return new Block.Entry(
-        List.of(new Name(suspicion.id(), "(" + place(suspicion.location()) + ")")),
+        List.of(new Name(suspicion.id(), remark(suspicion.location(), suspicion.hasLowRank()))),
         suspicion.problem(),
         Stream.of(
                 new Detail("Path", path(suspicion)),
-                new Detail("Trigger", suspicion.fault().event()),
+                new Detail("Trigger", occurrences.getFirst().fault().event()),
                 new Detail("Fix", suspicion.fix()),
+                new Detail(
+                    ids.size() == 1 ? "ID" : "IDs", Groups.some(ids, ofChange ? ids.size() : most)),
                 new Detail("Also from", Groups.some(suspicion.otherEntryPoints(), most)),
                 new Detail("Also at", Groups.some(places, most)))
             .filter(each -> !each.text().isEmpty())
             .toList());
+  }
+
+  private String remark(Location at, boolean lowRank) {
+    return "(" + place(at) + (lowRank ? ", low rank)" : ")");
   }
 
   private String path(Suspicion suspicion) {

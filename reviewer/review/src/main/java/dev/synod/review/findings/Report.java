@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a review.
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  * @param gaps what was not judged, including what was accepted
  * @param development the containers for development, which have no findings
  * @param notes sentences about the review itself
+ * @param since null unless the results of an earlier commit are left out
  */
 public record Report(
     List<Store> stores,
@@ -41,7 +43,11 @@ public record Report(
     List<Gap> gaps,
     Development development,
     SourceFindings source,
-    List<String> notes) {
+    List<String> notes,
+    @Nullable Since since) {
+
+  /** The abbreviated name of an earlier commit, and the number of its results that are left out. */
+  public record Since(String commit, int omitted) {}
 
   /** The containers for development that were judged, and those that were not. */
   public record Development(List<Store> stores, List<Inventory.Skipped> skipped) {
@@ -100,8 +106,9 @@ public record Report(
             findings,
             gaps,
             Development.of(found.development()),
-            new SourceFindings(found.source(), Map.of()),
-            requirements.notes())
+            SourceFindings.of(found.source()),
+            requirements.notes(),
+            null)
         .ranked(settings, today);
   }
 
@@ -143,7 +150,8 @@ public record Report(
       LocalDate today) {
     List<Store> stores = topologies.stream().map(Store::of).toList();
     List<Gap> gaps = skipped.stream().map(Gap::of).toList();
-    return new Report(stores, checks, found, gaps, Development.NONE, SourceFindings.NONE, List.of())
+    return new Report(
+            stores, checks, found, gaps, Development.NONE, SourceFindings.NONE, List.of(), null)
         .ranked(settings, today);
   }
 
@@ -166,8 +174,11 @@ public record Report(
                     gap.partial(),
                     gap.id().map(accepted.reasons()::get).orElse(null)))
             .toList();
-    SourceFindings code = new SourceFindings(source.review(), accepted.reasons());
-    return new Report(stores, checks, findings, decided, development, code, notes)
+    AcceptedOccurrences occurrences = AcceptedOccurrences.of(source.review(), settings, today);
+    SourceFindings code =
+        new SourceFindings(source.review(), accepted.reasons(), occurrences, source.old());
+    return new Report(stores, checks, findings, decided, development, code, notes, since)
+        .withLeadingNotes(occurrences.notes())
         .withNotes(accepted.notes());
   }
 
@@ -177,7 +188,7 @@ public record Report(
 
   private Report withNotes(List<String> first, List<String> last) {
     List<String> all = Stream.concat(first.stream(), last.stream()).toList();
-    return new Report(stores, checks, findings, gaps, development, source, all);
+    return new Report(stores, checks, findings, gaps, development, source, all, since);
   }
 
   /** Adds notes before the others, of which a short report may omit the last. */
@@ -185,12 +196,12 @@ public record Report(
     return withNotes(more, notes);
   }
 
-  /** Returns the findings, with one for each gap and suspicion, for code scanning. */
+  /** Returns the findings, with one for each gap and occurrence, for code scanning. */
   public List<Finding> allFindings(Level ofSuspicions) {
     return Stream.of(
             findings.stream(),
             gaps.stream().flatMap(gap -> gap.finding().stream()),
-            source.review().suspicions().stream().map(each -> source.finding(each, ofSuspicions)))
+            source.occurrences().stream().map(each -> source.finding(each, ofSuspicions)))
         .flatMap(each -> each)
         .toList();
   }
@@ -217,9 +228,7 @@ public record Report(
   /** Returns the ID of each accepted finding, gap or suspicion, with the team's reason. */
   public List<Map.Entry<String, String>> acceptances() {
     return Stream.of(
-            source.ids().stream()
-                .filter(source.accepted()::containsKey)
-                .map(id -> Map.entry(id, String.valueOf(source.accepted().get(id)))),
+            source.acceptances(),
             findings.stream()
                 .filter(each -> each.acceptance() != null)
                 .map(each -> Map.entry(each.id(), String.valueOf(each.acceptance()))),
@@ -280,11 +289,20 @@ public record Report(
         + counts.entrySet().stream()
             .filter(count -> count.getValue() > 0)
             .map(count -> " " + count.getKey() + ": " + count.getValue() + ".")
-            .collect(Collectors.joining());
+            .collect(Collectors.joining())
+        + comparison();
+  }
+
+  private String comparison() {
+    return since == null
+        ? ""
+        : " Left out %s of commit %s."
+            .formatted(Formatting.count(since.omitted(), "old result"), since.commit());
   }
 
   private boolean isClean() {
-    return findings.isEmpty()
+    return (since == null || since.omitted() == 0)
+        && findings.isEmpty()
         && gaps.stream().allMatch(gap -> gap.id().isEmpty())
         && source.review().suspicions().isEmpty()
         && source.unreadFiles().isEmpty()

@@ -38,6 +38,10 @@ public final class Documents {
   /** The entry of a mapping that lists its keys with Compose's tags !reset and !override. */
   public static final String REPLACED_KEYS = "!override";
 
+  public static final String EXCEEDS_HEAP =
+      "the file is too large for the heap; exclude it, or raise the limit, as with"
+          + " SYNOD_JAVA_OPTIONS=-Xmx4g";
+
   static final int MAXIMUM_BYTES = 64 << 20;
   private static final int MAXIMUM_DEPTH = 200;
   private static final long MAXIMUM_VALUES = 5_000_000;
@@ -56,9 +60,12 @@ public final class Documents {
   private final String file;
   private final Iterator<Event> events;
   private final Map<String, Anchored> anchors = new HashMap<>();
+  private final ValueBudget budget;
   private long values;
+  private long valuesWithoutAliases;
 
-  private Documents(String file, Iterator<Event> events) {
+  private Documents(String file, Iterator<Event> events, ValueBudget budget) {
+    this.budget = budget;
     this.file = file;
     this.events = events;
   }
@@ -81,18 +88,42 @@ public final class Documents {
       }
     } catch (IOException unreadable) {
       throw DocumentException.unreadable(position, unreadable);
+    } catch (OutOfMemoryError tooLarge) {
+      throw new DocumentException(position, EXCEEDS_HEAP);
+    }
+  }
+
+  /** Reads a file that may have a legacy encoding. The text of an unreadable file is empty. */
+  public static String lenientText(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return "";
+    }
+    try {
+      return text(file);
+    } catch (DocumentException notUnicode) {
+      try {
+        return Files.size(file) > MAXIMUM_BYTES
+            ? ""
+            : Files.readString(file, StandardCharsets.ISO_8859_1);
+      } catch (IOException | OutOfMemoryError unreadable) {
+        return "";
+      }
     }
   }
 
   /** Returns the documents of a file that are not empty. */
   public static List<Node> parse(String file, String text) throws DocumentException {
+    return parse(file, text, ValueBudget.ofHeap());
+  }
+
+  static List<Node> parse(String file, String text, ValueBudget budget) throws DocumentException {
     LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
     // JSON may be indented with tabs, and concatenated files keep their byte-order marks.
     String yaml =
         (text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text)
             .replace("\uFEFF", "");
     try {
-      return new Documents(file, new Parse(settings).parseString(yaml).iterator()).all();
+      return new Documents(file, new Parse(settings).parseString(yaml).iterator(), budget).all();
     } catch (MarkedYamlEngineException invalid) {
       throw explain(file, yaml, invalid);
     } catch (YamlEngineException invalid) {
@@ -129,6 +160,7 @@ public final class Documents {
         documents.add(node(first, location(first), 0));
       }
     }
+    budget.spend(valuesWithoutAliases);
     return documents.stream().filter(Node::isPresent).toList();
   }
 
@@ -143,6 +175,9 @@ public final class Documents {
       }
       values += target.values();
       return target.node();
+    }
+    if (!budget.allows(++valuesWithoutAliases)) {
+      throw new DocumentException(Position.of(file), EXCEEDS_HEAP);
     }
     long before = values++;
     Node plain;

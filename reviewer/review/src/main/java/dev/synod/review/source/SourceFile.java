@@ -23,10 +23,12 @@ public final class SourceFile {
 
   private final Path path;
   private final boolean named;
+  private final ValueBudget budget;
   private @Nullable Set<String> keys;
   private @Nullable List<Node> documents;
 
-  SourceFile(Path path, boolean named) {
+  SourceFile(Path path, boolean named, ValueBudget budget) {
+    this.budget = budget;
     this.path = path;
     this.named = named;
   }
@@ -89,9 +91,10 @@ public final class SourceFile {
   private List<Node> parse() throws DocumentException {
     String text = text();
     try {
-      return Documents.parse(path.toString(), text);
+      return Documents.parse(path.toString(), text, budget);
     } catch (DocumentException invalid) {
-      if (Stream.of("{{", "{%", "%{").noneMatch(text::contains)) {
+      if (invalid.problems().getFirst().message().equals(Documents.EXCEEDS_HEAP)
+          || Stream.of("{{", "{%", "%{").noneMatch(text::contains)) {
         throw invalid;
       }
       boolean helm =

@@ -29,6 +29,7 @@ public final class Sources {
   private final Predicate<Path> permitted;
   private final Map<Path, SourceFile> files = new LinkedHashMap<>();
   private final Map<Path, SourceFile> opened = new HashMap<>();
+  private final ValueBudget budget = ValueBudget.ofHeap();
 
   /**
    * Starts without files.
@@ -56,7 +57,7 @@ public final class Sources {
   /** Adds a file to the review, unless it is already a part of it. */
   public void add(Path file, boolean named) {
     if (named || !files.containsKey(key(file))) {
-      files.put(key(file), new SourceFile(file.normalize(), named));
+      files.put(key(file), new SourceFile(file.normalize(), named, budget));
     }
   }
 
@@ -82,7 +83,8 @@ public final class Sources {
     }
     return Optional.of(
         opened.computeIfAbsent(
-            key(path), key -> files.getOrDefault(key, new SourceFile(path.normalize(), false))));
+            key(path),
+            key -> files.getOrDefault(key, new SourceFile(path.normalize(), false, budget))));
   }
 
   /** Returns whether a reader has {@link #open opened} the file because another refers to it. */
@@ -118,7 +120,7 @@ public final class Sources {
   }
 
   /** A path that does not exist is where its nearest existing ancestor leads. */
-  private static Path real(Path path) {
+  public static Path real(Path path) {
     Path absolute = path.toAbsolutePath();
     try {
       return absolute.toRealPath();

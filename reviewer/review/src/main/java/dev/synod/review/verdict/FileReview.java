@@ -8,6 +8,7 @@ import dev.synod.review.discovery.Discovery;
 import dev.synod.review.findings.Gap;
 import dev.synod.review.findings.Report;
 import dev.synod.review.findings.Settings;
+import dev.synod.review.findings.SourceFindings;
 import dev.synod.review.source.Environments;
 import dev.synod.review.source.Inventory;
 import java.nio.file.Path;
@@ -45,14 +46,13 @@ public record FileReview(
 
   /** Judges what was found. */
   public Reviewed judge(Gate gate, LocalDate today) throws DocumentException {
+    return judge(gate, report(today));
+  }
+
+  /** Judges the {@link #report}, or the part of it that a change adds. */
+  public Reviewed judge(Gate gate, Report results) {
     List<Unchecked> unchecked = requirements == null ? List.of() : unchecked(requirements);
-    Report report =
-        Report.of(
-                found,
-                requirements == null ? List.of() : requirements.dataClasses(),
-                settings,
-                today)
-            .withNotes(notes(unchecked, gate));
+    Report report = results.withNotes(notes(unchecked, gate));
     boolean incomplete =
         unchecked.stream().anyMatch(each -> !gate.assumed().contains(each.subject()))
             || !report.open(Level.UNKNOWN).isEmpty()
@@ -80,7 +80,12 @@ public record FileReview(
       obstacles.add(
           "The check does not pass, because input was skipped and no production store was judged.");
     }
-    if (gate.failOnSuspicion()) {
+    if (decidesOnStores(gate) && !nothingJudged && hasNoStoreAndNoCode(report)) {
+      obstacles.add(
+          "The check does not pass, because no data store and no code was judged. Review the"
+              + " directory that has them, or accept %s in %s."
+                  .formatted(SourceFindings.NO_ENTRY_POINT, Settings.FILE));
+    } else if (gate.failOnSuspicion()) {
       report.source().openGaps().stream()
           .findFirst()
           .ifPresent(id -> obstacles.add(howToAccept("source is missing or cannot be read", id)));
@@ -88,6 +93,19 @@ public record FileReview(
     return new Reviewed(
         report.withLeadingNotes(obstacles),
         nothingJudged || !obstacles.isEmpty() || (gate.strict() && incomplete));
+  }
+
+  /** Returns all results, with the team's acceptances. */
+  public Report report(LocalDate today) throws DocumentException {
+    return Report.of(
+        found, requirements == null ? List.of() : requirements.dataClasses(), settings, today);
+  }
+
+  /** A store that was found but not judged has its own ID, which the team may have accepted. */
+  private static boolean hasNoStoreAndNoCode(Report report) {
+    return report.stores().isEmpty()
+        && report.gaps().stream().allMatch(gap -> gap.skipped().probableStore().isEmpty())
+        && report.source().openGaps().contains(SourceFindings.NO_ENTRY_POINT);
   }
 
   private boolean decidesOnStores(Gate gate) {

@@ -51,8 +51,10 @@ class RuleCasesTest {
         marks.add(rule + " at " + (i + 1));
       }
     }
-    assertThat(review.suspicions())
+    assertThat(review.suspicions().stream().flatMap(each -> each.occurrences().stream()))
         .as(name)
+        .filteredOn(
+            each -> review.suspicions().stream().anyMatch(group -> group.fault() == each.fault()))
         .map(each -> each.fault().rule() + " at " + each.location().line())
         .containsExactlyInAnyOrderElementsOf(marks);
     assertThat(review.unread()).as(name).isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.review.application.project.Service;
 import dev.synod.review.application.rules.Fault;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.testing.Large;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,9 +51,7 @@ class SourceReviewTest {
     assertThat(review.suspicions()).hasSize(1);
     Suspicion only = review.suspicions().getFirst();
     assertThat(only.problem()).contains("7 concurrent requests");
-    assertThat(only.occurrences())
-        .map(each -> each.entry().name())
-        .containsExactly("GET /a", "GET /b");
+    assertThat(only.callers()).map(each -> each.entry().name()).containsExactly("GET /a", "GET /b");
   }
 
   @ParameterizedTest
@@ -185,9 +185,9 @@ class SourceReviewTest {
             @PutMapping void add() { executor.submit(() -> payments.save(new Payment())); }
             """);
 
-    assertThat(review.suspicions().getFirst().problem())
+    assertThat(review.suspicions().getLast().problem())
         .contains("no limit", "billing.createInvoice is assumed");
-    assertThat(review.suspicions().getLast().problem()).doesNotContain("no limit", "assumed");
+    assertThat(review.suspicions().getFirst().problem()).doesNotContain("no limit", "assumed");
   }
 
   @Test
@@ -264,6 +264,7 @@ class SourceReviewTest {
         .containsExactlyInAnyOrder(
             "LockService.withLock:unlock-before-commit",
             "Wallet:lost-update",
+            "subscriber:unhandled-duplicate",
             "Shipping:unsafe-retry",
             "Orders.Faulty:dual-write",
             "Payments.Faulty:dual-write",
@@ -299,5 +300,73 @@ class SourceReviewTest {
 
     assertThat(unreadIn(review))
         .containsExactlyInAnyOrder("TOO_COMPLEX App.java", "UNKNOWN_EFFECTS App.java");
+  }
+
+  @Test
+  @Large
+  void aGuessLowersTheRankAndRemovesNothing() throws IOException {
+    SourceReview review =
+        review(
+            RETRY
+                + """
+                @Entity static class Meter extends com.vendor.Row { int units; }
+                @Autowired EntityManager entities;
+                @Transactional void count(long id) { entities.find(Meter.class, id).units++; }
+                """);
+
+    assertThat(review.suspicions()).map(Suspicion::hasLowRank).containsExactly(false, true);
+    Occurrence guess = review.suspicions().getLast().occurrences().getFirst();
+    assertThat(guess.id()).isEqualTo("Meter.units@App.count:lost-update");
+    assertThat(guess.doubts())
+        .asString()
+        .contains("only logs", "caller of App.count", "superclass Row");
+  }
+
+  @Test
+  @Large
+  void namesAnInheritedCallAndALockKeyThatAreNotUnderstood() throws IOException {
+    SourceReview review =
+        review(
+            """
+            interface Printer extends com.vendor.Device {}
+            @Autowired Printer printer;
+            @PostMapping @Lock4j(keys = "#id") @Transactional
+            void pay(long id) { accounts.getById(id).credit(1); printer.print(); }
+            """);
+
+    assertThat(unreadIn(review))
+        .containsExactlyInAnyOrder("UNKNOWN_EFFECTS App.java", "UNVERIFIED_LOCK App.java");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "-1"})
+  @Large
+  void eachCallerOfALongMethodIsFollowedInAnyOrderOfFiles(int order) throws IOException {
+    StringBuilder text =
+        new StringBuilder(
+            "Account load(long id) {"
+                + "id = id + 1;".repeat(1_000)
+                + "return accounts.getById(id); }\n");
+    for (int at = 0; at < 8; at++) {
+      text.append(
+          """
+          --- src/main/java/File%d.java
+          package bank;
+          @RestController class Desk%d {
+            @Autowired App app;
+            @PostMapping @Transactional void pay(long id) { app.load(id).credit(1); }
+          }
+          """
+              .formatted(50 + order * at, at));
+    }
+
+    SourceReview review = review(text.toString());
+
+    assertThat(review.unread()).isEmpty();
+    assertThat(review.suspicions())
+        .flatMap(Suspicion::occurrences)
+        .map(Occurrence::method)
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(0, 8).mapToObj("Desk%d.pay"::formatted).toList());
   }
 }

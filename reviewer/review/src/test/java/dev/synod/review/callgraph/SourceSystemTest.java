@@ -9,6 +9,7 @@ import dev.synod.design.requirements.RequirementsReader;
 import dev.synod.design.requirements.Service;
 import dev.synod.design.requirements.Transaction;
 import dev.synod.engines.catalog.UnsupportedEngine;
+import dev.synod.engines.component.ComponentProduct;
 import dev.synod.inspection.traces.TracedRequirements;
 import dev.synod.inspection.traces.TracedSystem.Keys;
 import dev.synod.review.application.SourceReview;
@@ -157,7 +158,10 @@ class SourceSystemTest {
     write("stock/build.gradle", "dependencies {\n implementation 'a:%s'\n}".formatted(artifact));
 
     assertThat(derived().givenEngines().have()).containsExactly(product);
-    assertThat(UnsupportedEngine.named(product)).isNotNull();
+    assertThat(
+            UnsupportedEngine.named(product) != null || ComponentProduct.named(product).isPresent())
+        .as("the designer knows the product")
+        .isTrue();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.synod.driver.report;
 
 import dev.synod.findings.Acceptances;
 import dev.synod.junit.hunt.result.Alarm.Certainty;
+import dev.synod.junit.hunt.result.Operation;
 import dev.synod.report.document.Document;
 import dev.synod.report.document.Part;
 import dev.synod.report.document.PlainText;
@@ -228,7 +229,12 @@ public final class HuntDocument {
 
   private String omitted() {
     return count("Not checked", report.caveats().size())
-        + count("Not counted as writers", report.reach().count(Reach.State.READ_ONLY))
+        + count(
+            "Not counted as writers",
+            report.reach().items().stream()
+                .filter(each ->
+                    each.state() == Reach.State.READ_ONLY && each.kind() != Operation.Kind.SERVICE)
+                .count())
         + count("Notes", report.open(Certainty.NOTE).size());
   }
 

@@ -15,6 +15,7 @@ import dev.synod.junit.hunt.result.Alarm.Certainty;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.findings.Settings;
 import java.io.IOException;
@@ -70,7 +71,10 @@ public record Report(
     List<Cause> found = Causes.of(result.all(Entry.Tried.class));
     List<String> ids = found.stream().flatMap(each -> each.ids().stream()).toList();
     Acceptances accepted = Acceptances.ofHunt(settings.accepted(), ids, today);
-    List<String> suspected = result.suspicions().all().stream().map(Suspicion::id).toList();
+    List<String> suspected =
+        result.suspicions().all().stream()
+            .flatMap(each -> Stream.concat(Stream.of(each.id()), idsIn(each)))
+            .toList();
     return new Report(
         result,
         Sources.of(result.project(), result.root()),
@@ -144,7 +148,7 @@ public record Report(
     notes.addAll(Circumstances.ofDatabases(result, sources));
     if (result.all(Entry.TestEnded.class).stream().anyMatch(each -> each.failure() != null)) {
       notes.add(
-          "If the failed tests pass without Synod, note that they ran on a clone of their database,"
+          "If the failed tests pass without Synod, note that they run on a clone of their database,"
               + " and on Java "
               + Runtime.version().feature()
               + ", which SYNOD_JAVA_HOME selects. A test that expects a generated ID also depends"
@@ -218,9 +222,16 @@ public record Report(
 
   private Finding finding(Verification verification) {
     Suspicion suspicion = verification.suspicion();
+    boolean eachAccepted = idsIn(suspicion).allMatch(acceptedSuspicions::containsKey);
     return suspicion
         .finding(Level.UNKNOWN, sources::relativize, "Result: " + verification.summary())
-        .accepted(acceptedSuspicions.get(suspicion.id()));
+        .accepted(
+            acceptedSuspicions.get(
+                eachAccepted ? suspicion.occurrences().getFirst().id() : suspicion.id()));
+  }
+
+  private static Stream<String> idsIn(Suspicion suspicion) {
+    return suspicion.occurrences().stream().map(Occurrence::id);
   }
 
   private Finding finding(Cause cause) {

@@ -9,7 +9,7 @@ import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.rules.Fault;
-import dev.synod.review.application.rules.Suspicion.Occurrence;
+import dev.synod.review.application.rules.Occurrence.Caller;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,10 +23,10 @@ import java.util.stream.Stream;
  * @param names the names of the entry point in trials: its own, and that of its handler if a test
  *     calls the handler directly
  */
-record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names) {
+record SuspectedOperation(Fault fault, Caller caller, List<String> names) {
 
-  static SuspectedOperation of(Fault fault, Occurrence occurrence, HuntResult result) {
-    EntryPoint entry = occurrence.entry();
+  static SuspectedOperation of(Fault fault, Caller caller, HuntResult result) {
+    EntryPoint entry = caller.entry();
     // Of several overloads, the entry point is the one whose body follows its declaration.
     Optional<Place> handler =
         result.declared().stream()
@@ -40,7 +40,7 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
           result.declared().stream()
               .filter(each -> each.name().equals(entry.name()))
               .anyMatch(each -> each.place() != null && !isIn(each.place(), entry.location()));
-      return new SuspectedOperation(fault, occurrence, taken ? List.of() : List.of(entry.name()));
+      return new SuspectedOperation(fault, caller, taken ? List.of() : List.of(entry.name()));
     }
     List<String> declared =
         result.declared().stream()
@@ -54,7 +54,7 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
         result.all(Entry.CalledDirectly.class).stream()
             .filter(each -> handler.get().equals(each.handler()))
             .map(each -> each.call().operation());
-    return new SuspectedOperation(fault, occurrence, Stream.concat(own, direct).toList());
+    return new SuspectedOperation(fault, caller, Stream.concat(own, direct).toList());
   }
 
   boolean isTestedBy(Trial trial) {
@@ -71,7 +71,7 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
   private boolean hasTrigger(Trial trial) {
     // The two attempts of a request overlap, but those of a listener do not.
     boolean sequential =
-        trial.kind() == Trial.Kind.RETRY && occurrence.entry().kind() == EntryPoint.Kind.LISTENER;
+        trial.kind() == Trial.Kind.RETRY && caller.entry().kind() == EntryPoint.Kind.LISTENER;
     return Verification.trialsFor(fault).contains(trial.kind())
         && !(sequential && fault.trigger() == Fault.Trigger.RACE)
         && (fault != Fault.JOB_ON_EVERY_REPLICA || names.containsAll(trial.operations()));
@@ -86,7 +86,10 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
     if (seen.alarm().certainty() != Alarm.Certainty.FINDING
         || seen.check() == Check.DEADLOCK
         || !hasTrigger(trial)
-        || !agreesOnRepetition(seen)) {
+        || !agreesOnRepetition(seen)
+        || (fault == Fault.CHECK_THEN_INSERT
+            && isLostUpdate(seen.alarm())
+            && !hasTable(seen.alarm()))) {
       return false;
     }
     return hasLine(seen.alarm())
@@ -100,6 +103,11 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
         || others.stream()
             .filter(other -> other.explains(seen))
             .allMatch(other -> overwritesTable(seen) && !other.overwritesTable(seen));
+  }
+
+  private static boolean isLostUpdate(Alarm alarm) {
+    Alarm.Anomaly anomaly = alarm.anomaly();
+    return anomaly != null && new Account.Cause(anomaly.title(), "", "").isLostUpdate();
   }
 
   /** One kind of trial shows both lost and repeated effects, which are different faults. */
@@ -121,13 +129,13 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
             alarm.origins().stream(),
             alarm.places().stream().filter(each -> marked.contains(each.toString())))
         .anyMatch(place ->
-            occurrence.locations().stream()
+            caller.locations().stream()
                 .anyMatch(at -> at.line() == place.line() && isIn(place, at)));
   }
 
   /** A lost update changes a column, whereas an insert after a stale check adds a whole row. */
   private boolean hasTable(Alarm alarm) {
-    List<String> tables = occurrence.tables().stream().map(SuspectedOperation::stemOf).toList();
+    List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
     return alarm.changes().stream()
         .filter(each ->
             fault != (each.column().isEmpty() ? Fault.LOST_UPDATE : Fault.CHECK_THEN_INSERT))
@@ -136,7 +144,7 @@ record SuspectedOperation(Fault fault, Occurrence occurrence, List<String> names
 
   /** Two requests that store one value, such as a sold seat, leave no difference in that table. */
   private boolean overwritesTable(Sighting seen) {
-    List<String> tables = occurrence.tables().stream().map(SuspectedOperation::stemOf).toList();
+    List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
     return fault == Fault.LOST_UPDATE
         && seen.alarm().steps().stream()
             .filter(Alarm.Step::marked)

@@ -4,6 +4,7 @@ import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Suspect;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.application.SourceReview;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.discovery.Discovery;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public record Suspicions(List<Suspicion> all, List<String> warnings) {
             .filter(each ->
                 Stream.concat(
                         Stream.of(each.location()),
-                        each.occurrences().stream().map(it -> it.entry().location()))
+                        each.callers().stream().map(it -> it.entry().location()))
                     .anyMatch(at -> Path.of(at.file()).startsWith(project)))
             .toList(),
         review.unread().stream().anyMatch(each -> each.reason() == SourceReview.Reason.INVALID_FILE)
@@ -72,7 +73,7 @@ public record Suspicions(List<Suspicion> all, List<String> warnings) {
     List<Suspect> suspects = new ArrayList<>();
     for (Suspicion suspicion : all) {
       for (Trial.Kind kind : Verification.trialsFor(suspicion.fault())) {
-        for (Suspicion.Occurrence each : suspicion.occurrences()) {
+        for (Occurrence.Caller each : suspicion.callers()) {
           String handler = Operation.plainName(each.entry().type() + "." + each.entry().method());
           suspects.addAll(
               List.of(new Suspect(kind, each.entry().name()), new Suspect(kind, handler)));

@@ -38,7 +38,7 @@ record Verification(
   }
 
   private static Stream<SuspectedOperation> operationsOf(Suspicion suspicion, Report report) {
-    return suspicion.occurrences().stream()
+    return suspicion.callers().stream()
         .map(each -> SuspectedOperation.of(suspicion.fault(), each, report.result()));
   }
 

@@ -30,6 +30,7 @@ import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.rules.Fault;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.findings.Settings;
 import dev.synod.testing.Large;
@@ -157,10 +158,23 @@ class ReportTest {
             "withdraw",
             "",
             new Location(line.file(), 10, ""));
-    var occurrence = new Suspicion.Occurrence(entry, List.of(line), Set.of(table));
+    var caller = new Occurrence.Caller(entry, List.of(line), Set.of(table));
     var suspicion =
         new Suspicion(
-            fault, "Wallet", line, "No lock is held.", "", List.of(), List.of(occurrence));
+            fault,
+            "Wallet",
+            List.of(
+                new Occurrence(
+                    fault,
+                    "Wallet",
+                    table,
+                    "Wallets.withdraw",
+                    line,
+                    "No lock is held.",
+                    "",
+                    List.of(),
+                    List.of(caller),
+                    List.of())));
     suspicions = new Suspicions(List.of(suspicion), List.of());
   }
 

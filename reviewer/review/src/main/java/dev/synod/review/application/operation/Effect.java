@@ -12,7 +12,7 @@ import java.util.TreeSet;
  *
  * @param index the position among the effects of the operation
  * @param name the call without its arguments, such as {@code kafka.send}, so that it has no secret
- * @param inputs the sources of the arguments
+ * @param arguments the receiver and all arguments together, which are the key of a lock
  * @param guards the sources of the conditions under which the step runs
  */
 public record Effect(
@@ -22,9 +22,18 @@ public record Effect(
     String name,
     Location location,
     Scope scope,
-    Set<Origin> inputs,
+    Symbol arguments,
     Set<Origin> guards,
     Target target) {
+
+  /** Returns the results of earlier effects among the arguments. */
+  public Set<Origin> inputs() {
+    return arguments.results();
+  }
+
+  public Origin result() {
+    return new Origin(index, "");
+  }
 
   public boolean has(Trait trait) {
     return traits.contains(trait);
@@ -48,7 +57,7 @@ public record Effect(
 
   /** Returns the rows that the effect concerns, which are in no table for most actions. */
   public Target.Rows rows() {
-    return target instanceof Target.Rows rows ? rows : Target.Rows.of("");
+    return target instanceof Target.Rows rows ? rows : Target.Rows.NONE;
   }
 
   /** Returns whether both effects concern one known table. */
@@ -60,7 +69,7 @@ public record Effect(
   public Effect with(Collection<Trait> more) {
     Set<Trait> all = new TreeSet<>(traits);
     all.addAll(more);
-    return new Effect(index, action, all, name, location, scope, inputs, guards, target);
+    return new Effect(index, action, all, name, location, scope, arguments, guards, target);
   }
 
   /** Returns whether a repetition of this update would count twice. */

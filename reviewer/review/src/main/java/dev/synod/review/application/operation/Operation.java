@@ -9,7 +9,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** An entry point, and the effects of all its branches in the order of execution. */
-public record Operation(EntryPoint entry, List<Effect> effects) {
+public record Operation(EntryPoint entry, Overlap overlap, List<Effect> effects) {
+  /** Whether two executions of the entry point can run at the same time. */
+  public enum Overlap {
+    YES,
+    NO,
+    UNKNOWN
+  }
 
   public Stream<Effect> all(Predicate<Effect> condition) {
     return effects.stream().filter(condition);

@@ -42,6 +42,8 @@ public final class Scope {
     SWALLOWS,
     /** The {@code try} block continues after a constraint violation or a version conflict. */
     RECOVERS_FROM_CONFLICT,
+    /** The {@code try} block has a handler for such a conflict, which may throw. */
+    CATCHES_CONFLICT,
     READ_ONLY,
     REPEATABLE_READ,
     SERIALIZABLE
@@ -52,6 +54,7 @@ public final class Scope {
   private final String name;
   private final Location location;
   private final int depth;
+  private final Optional<Scope> transaction;
   private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
 
   /**
@@ -65,6 +68,12 @@ public final class Scope {
     this.name = name;
     this.location = location;
     this.depth = parent == null ? 0 : parent.depth + 1;
+    this.transaction =
+        switch (kind) {
+          case TRANSACTION -> Optional.of(this);
+          case SUSPENDED, AFTER_COMMIT, ASYNC -> Optional.empty();
+          default -> parent == null ? Optional.empty() : parent.transaction;
+        };
   }
 
   public Kind kind() {
@@ -120,7 +129,7 @@ public final class Scope {
 
   /** Returns the transaction that a statement in this scope joins. */
   public Optional<Scope> transaction() {
-    return nearest(Kind.TRANSACTION, Kind.SUSPENDED, Kind.AFTER_COMMIT);
+    return transaction;
   }
 
   /** Returns whether an execution can pass through this scope, and then through a later one. */
@@ -137,5 +146,21 @@ public final class Scope {
       }
     }
     return first.kind != Kind.CHOICE;
+  }
+
+  /**
+   * Returns the line that leads to a place in this scope, in the innermost method that also has
+   * another scope.
+   */
+  public Location lineSeenFrom(Scope other, Location place) {
+    Location line = place;
+    for (Scope each = this; each != null && !other.isWithin(each); each = each.parent) {
+      // The scope of an annotation encloses that of its method.
+      if (each.kind == Kind.METHOD && each.name.equals(other.name) && each.isWithin(other)) {
+        break;
+      }
+      line = each.kind == Kind.METHOD ? each.location : line;
+    }
+    return line;
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.review.application.operation;
 
 import dev.synod.engines.store.Location;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +18,35 @@ public sealed interface Target {
    * Rows of a table. Columns are in lower case without underscores, so that they equal fields.
    *
    * @param table the entity's simple name if there is an entity; empty if the table is not known
-   * @param condition the columns that select the rows
+   * @param key the values that the condition requires of columns
+   * @param tested the columns of the key, and those that the condition compares in any other way
+   * @param values the values that a write assigns
+   * @param complete whether the write is known to assign no other column
    */
-  record Rows(String table, Set<String> condition, List<Change> changes) implements Target {
+  record Rows(
+      String table,
+      Map<String, Symbol> key,
+      Set<String> tested,
+      Map<String, Symbol> values,
+      boolean complete,
+      List<Change> changes)
+      implements Target {
+    static final Rows NONE = of("");
+
     public static Rows of(String table) {
-      return new Rows(table, Set.of(), List.of());
+      return of(table, Map.of(), Set.of());
+    }
+
+    public static Rows of(String table, Map<String, Symbol> key, Set<String> tested) {
+      return new Rows(table, key, tested, Map.of(), false, List.of());
+    }
+
+    public Rows assigning(Map<String, Symbol> others, boolean all) {
+      return new Rows(table, key, tested, others, all, changes);
+    }
+
+    public Rows changing(List<Change> others) {
+      return new Rows(table, key, tested, values, complete, others);
     }
   }
 
@@ -29,6 +54,7 @@ public sealed interface Target {
    * An assignment to a row that the operation has read.
    *
    * @param old the read, and the field
+   * @param location the line in the innermost method that has both the read and the assignment
    * @param computed whether the new value is computed from the old one
    * @param checked whether the assignment depends on a test of the old value
    * @param constant the new value if that is a constant such as a status, or else empty

@@ -50,8 +50,11 @@ record Deployment(
     Stream.of("Deployment", "StatefulSet", "DeploymentConfig", "Rollout")
         .flatMap(kind -> manifests.all(kind).stream())
         .forEach(workload -> readWorkload(sources, manifests, workload, found));
-    found.removeIf(
-        each -> !Environments.mayBeProduction(each.environment) || Products.isStore(each.image));
+    found.removeIf(each ->
+        !Environments.mayBeProduction(each.environment)
+            || isInHiddenExample(each, sources)
+            || Products.isStore(each.image));
+
     return found;
   }
 
@@ -163,5 +166,12 @@ record Deployment(
 
   private static Node document(SourceFile file) throws DocumentException {
     return file.documents().stream().findFirst().orElse(new Node.Absent(file.location()));
+  }
+
+  /** A hidden directory, such as {@code .examples}, names no environment in a report. */
+  private static boolean isInHiddenExample(Deployment deployment, Sources sources) {
+    String path = sources.relative(Path.of(deployment.replicas.location().file()));
+    return path.matches("\\.\\w.*")
+        && !Environments.mayBeProduction(Environments.of(path.substring(1)));
   }
 }

@@ -11,5 +11,9 @@ import java.util.Set;
  *     each primary key, unique constraint, unique index and exclusion constraint; all in lower
  *     case, without schemas and quotes
  * @param statements the SQL of MyBatis XML mappers without tags, by {@code namespace.id}
+ * @param transactional the pointcuts of the XML files that have a transaction advice
  */
-public record Schema(Map<String, List<Set<String>>> uniqueKeys, Map<String, String> statements) {}
+public record Schema(
+    Map<String, List<Set<String>>> uniqueKeys,
+    Map<String, String> statements,
+    List<String> transactional) {}

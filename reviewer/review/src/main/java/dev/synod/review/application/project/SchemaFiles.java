@@ -31,6 +31,12 @@ final class SchemaFiles {
       Pattern.compile("(?is)--[ /+]*(@undo|(migrate|goose)[: ]down).*");
   private static final Pattern INSERT_LINE = Pattern.compile("(?im)^insert [^;\\n]*+;\\r?$");
 
+  private static final Pattern JAVA_STRING =
+      Pattern.compile("(?i)\"\\s*((?:alter|create|drop)\\s(?:[^\"\\\\]++|\\\\.)*+)");
+  private static final Pattern POINTCUT =
+      Pattern.compile("(?:pointcut|expression)\\s*=\\s*\"([^\"]*)");
+
+  private final List<String> pointcuts = new ArrayList<>();
   private final Set<String> created = new HashSet<>();
   private final Set<String> unreadable = new HashSet<>();
   private final Set<List<String>> renamedColumns = new HashSet<>();
@@ -57,6 +63,8 @@ final class SchemaFiles {
           readSql(INSERT_LINE.matcher(UNDO_SECTION.split(file.text(), 2)[0]).replaceAll(""));
         } else if (file.name().endsWith(".xml")) {
           readXml(file.text());
+        } else if (file.name().endsWith(".java")) {
+          readMigration(file);
         } else if (file.keys().contains("databaseChangeLog")) {
           file.documents().forEach(document -> readChange(Element.of("", document)));
         }
@@ -94,7 +102,18 @@ final class SchemaFiles {
                   .anyMatch(
                       column -> part.renamedColumns.contains(List.of(table.getKey(), column))));
     }
-    return new Schema(tables, statements);
+    return new Schema(
+        tables, statements, parts.stream().flatMap(part -> part.pointcuts.stream()).toList());
+  }
+
+  /** Reads the statements in the string literals of a Java migration of Flyway. */
+  private void readMigration(SourceFile file) throws DocumentException {
+    if (file.name().matches("V\\d\\w*__.*")) {
+      JAVA_STRING
+          .matcher(file.text().replaceAll("\"\\s*\\+\\s*\"", ""))
+          .results()
+          .forEach(each -> readSql(each.group(1).replace("\\", "")));
+    }
   }
 
   private void readXml(String text) {
@@ -102,6 +121,8 @@ final class SchemaFiles {
       Element changelog = Element.parse(text);
       unreadable.addAll(changelog.equals(Element.ABSENT) ? words(text) : Set.of());
       readChange(changelog);
+    } else if (text.replaceAll("(?s)<!--.*?-->", "").contains("<tx:advice")) {
+      POINTCUT.matcher(text).results().forEach(each -> pointcuts.add(each.group(1)));
     } else if (text.contains("<mapper")) {
       Element mapper = Element.parse(text);
       Map<String, String> fragments = new HashMap<>();

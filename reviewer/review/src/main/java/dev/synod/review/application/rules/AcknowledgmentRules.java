@@ -2,7 +2,6 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
-import dev.synod.core.effect.Vocabulary;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -135,8 +134,7 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
 
   /** A cache is filled after a miss, or with what another system has returned. */
   private static boolean isCache(Operation operation, Effect put) {
-    return Vocabulary.BOOKKEEPING.occursIn(put.client() + " " + put.name())
-        || recalls(operation.before(put), put)
+    return recalls(operation.before(put), put)
         || operation
             .sourcesOf(put.inputs())
             .anyMatch(each -> each.target() instanceof Target.Remote);
@@ -148,7 +146,7 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
             operation.is(EntryPoint.Kind.LISTENER)
                 && safeguards.accumulates(each)
                 && !safeguards.detectsRepetition(operation, each))
-        .limit(1)
+        .sorted(Comparator.comparing(Doubts::suggestsLog))
         .map(effect -> {
           String problem =
               "%s does not recognize a processed message, so %s takes effect twice."
@@ -158,12 +156,13 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
                   ? "Insert the message's ID under a unique key in the same transaction"
                   : "Pass the message's ID as an idempotency key";
           return new Match(
-              Fault.CONSUMER_NOT_IDEMPOTENT,
-              effect.scope().name(),
-              operation,
-              effect,
-              problem,
-              fix + ", or add Synod's @Idempotent.");
+                  Fault.CONSUMER_NOT_IDEMPOTENT,
+                  effect.scope().name(),
+                  operation,
+                  effect,
+                  problem,
+                  fix + ", or add Synod's @Idempotent.")
+              .decidedIn(effect.scope().outward().toList().getLast());
         });
   }
 

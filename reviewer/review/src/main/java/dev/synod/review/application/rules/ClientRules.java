@@ -42,21 +42,18 @@ record ClientRules(TracedService service) {
         "Send the same Idempotency-Key header with each attempt, as Synod's Calls.keyed does, or"
             + " retry only failures to connect.";
     return operation
-        .all(each ->
-            each.is(Action.CALL)
-                && each.isOutbound()
-                && !each.has(Trait.REPEATABLE)
-                && !Safeguards.isBookkeeping(each))
+        .all(each -> each.is(Action.CALL) && each.isOutbound() && !each.has(Trait.REPEATABLE))
         .flatMap(call ->
             retryOf(operation, call)
                 .map(retry ->
                     new Match(
-                        Fault.UNSAFE_RETRY,
-                        call.client(),
-                        operation,
-                        call,
-                        retry.name() + " retries " + call.name() + problem,
-                        fix))
+                            Fault.UNSAFE_RETRY,
+                            call.client(),
+                            operation,
+                            call,
+                            retry.name() + " retries " + call.name() + problem,
+                            fix)
+                        .decidedIn(retry))
                 .stream());
   }
 
@@ -95,13 +92,14 @@ record ClientRules(TracedService service) {
                   .formatted(client.type(), call.name());
           return Stream.of(
               new Match(
-                  Fault.NO_READ_TIMEOUT,
-                  client.type(),
-                  client.location(),
-                  operation,
-                  List.of(call),
-                  problem,
-                  timeoutSetting(client)));
+                      Fault.NO_READ_TIMEOUT,
+                      client.type(),
+                      client.location(),
+                      operation,
+                      List.of(call),
+                      problem,
+                      timeoutSetting(client))
+                  .about(client.type()));
         });
   }
 
@@ -156,6 +154,7 @@ record ClientRules(TracedService service) {
   private String timeoutSetting(Target.Creation client) {
     return switch (client.type()) {
       case "WebClient" -> "Set responseTimeout on the HttpClient of its connector.";
+      case "URLConnection" -> "Call setReadTimeout on the connection.";
       case "HttpClient" -> "Set a timeout on each HttpRequest.";
       default ->
           isBeforeBoot34()

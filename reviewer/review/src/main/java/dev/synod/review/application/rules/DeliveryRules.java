@@ -7,14 +7,17 @@ import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
 import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
+import dev.synod.review.application.trace.Tables;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The faults that let a database and another system disagree. */
-record DeliveryRules(Safeguards safeguards) {
+record DeliveryRules(Tables tables, Safeguards safeguards) {
 
   static final String OUTBOX =
       "Store the work in the same transaction, and let a job complete it (an outbox, such as"
@@ -40,7 +43,7 @@ record DeliveryRules(Safeguards safeguards) {
     List<Effect> committed = new ArrayList<>();
     operation
         .around(send)
-        .filter(each -> each.isWrite() && !Safeguards.isBookkeeping(each) && !each.handlesFailure())
+        .filter(each -> each.isWrite() && !each.handlesFailure())
         .filter(
             each -> each.scope().nearest(Scope.Kind.ASYNC).map(send.scope()::isWithin).orElse(true))
         // A row that follows a notification on another thread only records the notification.
@@ -58,9 +61,28 @@ record DeliveryRules(Safeguards safeguards) {
     if (!harmful) {
       return Optional.empty();
     }
-    Effect write = pending.isEmpty() ? committed.getLast() : pending.getFirst();
+    RowRelations rows = new RowRelations(operation, tables);
+    Predicate<Effect> unrelated =
+        each ->
+            Stream.concat(
+                    Stream.of(each.arguments()),
+                    each.rows().values().values().stream().filter(Symbol::hasSources))
+                .allMatch(value -> rows.areUnrelated(value, send.arguments()));
+    return (pending.isEmpty() ? committed.reversed() : pending)
+        .stream()
+            .min(Comparator.comparing(unrelated::test).thenComparing(Doubts::suggestsLog))
+            .map(write ->
+                dualWrite(operation, send, write, pending.isEmpty())
+                    .doubting(
+                        unrelated.test(write)
+                            ? List.of("The two have no value in common, and may be independent.")
+                            : List.of()));
+  }
+
+  private static Match dualWrite(
+      Operation operation, Effect send, Effect write, boolean committed) {
     String problem =
-        pending.isEmpty()
+        committed
             ? send.name()
                 + " follows the commit of "
                 + write.name()
@@ -69,8 +91,7 @@ record DeliveryRules(Safeguards safeguards) {
                 + " takes effect before "
                 + write.name()
                 + " is committed, and remains if the commit fails.";
-    return Optional.of(
-        new Match(
+    return new Match(
             Fault.DUAL_WRITE,
             send.client(),
             send.location(),
@@ -80,7 +101,8 @@ record DeliveryRules(Safeguards safeguards) {
             OUTBOX
                 + (send.is(Action.CALL)
                     ? " Use a saga if the response is needed, and nothing if the call only queries."
-                    : "")));
+                    : ""))
+        .decidedIn(write.scope());
   }
 
   /** A broker repeats a failed listener, which sends again unless it finds its work done. */
@@ -120,7 +142,7 @@ record DeliveryRules(Safeguards safeguards) {
         .anyMatch(each ->
             each.isWrite()
                 ? send.scope().transaction().isEmpty()
-                    && !Safeguards.isBookkeeping(each)
+                    && !each.is(Action.INSERT)
                     && !send.scope().isWithin(Scope.Kind.ASYNC)
                 : each.is(send.action())
                     && !each.is(Action.SEND)

@@ -23,7 +23,8 @@ public enum Fault {
   STATE_IN_MEMORY(Trigger.RACE, "A restart, or a second replica."),
   NESTED_TRANSACTION(Trigger.LOAD, "As many concurrent requests as the pool has connections."),
   CALL_IN_TRANSACTION(Trigger.LOAD, "The other system responds slowly."),
-  NO_READ_TIMEOUT(Trigger.LOAD, "The other system accepts a connection, and does not respond.");
+  NO_READ_TIMEOUT(Trigger.LOAD, "The other system accepts a connection, and does not respond."),
+  UNHANDLED_DUPLICATE(Trigger.RACE, "Two operations find no row, and both insert one.");
 
   /** The kind of event that turns a fault into harm. */
   public enum Trigger {

@@ -23,15 +23,30 @@ final class LostUpdates {
 
   private final Tables tables;
   private final Safeguards safeguards;
+  private final Exclusion exclusion;
   private final Map<String, List<Update>> updatesByTable = new HashMap<>();
 
   private record Update(EntryPoint entry, Effect write) {
+    /** Returns the columns that the update computes, or else all that it changes. */
+    Stream<String> columns(boolean all) {
+      return write.has(Trait.RELATIVE)
+          ? write.rows().values().keySet().stream()
+          : changes().filter(each -> all || each.computed()).map(each -> each.old().field());
+    }
+
+    boolean assigns(String column) {
+      return column.isEmpty()
+          || write.rows().values().containsKey(column)
+          || changes().anyMatch(each -> each.old().field().equals(column));
+    }
+
     Stream<Target.Change> changes() {
       return write.rows().changes().stream();
     }
   }
 
-  LostUpdates(TracedService service, Safeguards safeguards) {
+  LostUpdates(TracedService service, Safeguards safeguards, Exclusion exclusion) {
+    this.exclusion = exclusion;
     this.tables = service.tables();
     this.safeguards = safeguards;
     for (Operation operation : service.operations()) {
@@ -42,29 +57,41 @@ final class LostUpdates {
                   .computeIfAbsent(write.rows().table(), table -> new ArrayList<>())
                   .add(new Update(operation.entry(), write)));
     }
+    // Two entry points for each statement suffice to find a rival of any operation.
+    for (List<Update> updates : updatesByTable.values()) {
+      Map<List<Object>, Set<EntryPoint>> entries = new HashMap<>();
+      updates.removeIf(each -> {
+        Set<EntryPoint> known =
+            entries.computeIfAbsent(
+                List.of(
+                    each.write.location(),
+                    each.changes()
+                        .map(change ->
+                            List.of(change.old().field(), change.computed(), change.constant()))
+                        .toList()),
+                any -> new HashSet<>());
+        return known.size() > 1 || !known.add(each.entry);
+      });
+    }
   }
 
   /** Finds the changes that depend on the old value. */
   Stream<Match> dependentChanges(Operation operation) {
-    return unprotected(operation)
+    return unversioned(operation)
         .flatMap(write ->
             write.rows().changes().stream()
                 .flatMap(change ->
                     harmOf(operation, write, change)
                         .map(harm -> match(operation, write, change, harm))
-                        .stream()));
+                        .stream()))
+        .flatMap(exclusion::unlessExcluded);
   }
 
-  private Stream<Effect> unprotected(Operation operation) {
+  private Stream<Effect> unversioned(Operation operation) {
     return operation
         .all(Action.UPDATE)
-        .filter(write ->
-            !write.rows().changes().isEmpty()
-                && !tables.mayHaveVersion(write.rows().table())
-                && !Safeguards.isBookkeeping(write))
-        .filter(write ->
-            !operation.is(EntryPoint.Kind.JOB) || rivalsOf(operation, write).findAny().isPresent())
-        .filter(write -> !safeguards.isExclusive(operation, write));
+        .filter(
+            write -> !write.rows().changes().isEmpty() && !tables.hasVersion(write.rows().table()));
   }
 
   private Stream<Update> rivalsOf(Operation operation, Effect write) {
@@ -73,6 +100,10 @@ final class LostUpdates {
   }
 
   private Optional<String> harmOf(Operation operation, Effect write, Target.Change change) {
+    if (operation.is(EntryPoint.Kind.JOB)
+        && rivalsOf(operation, write).noneMatch(each -> each.assigns(change.old().field()))) {
+      return Optional.empty();
+    }
     if (change.computed()) {
       return Optional.of("One of two concurrent changes is lost.");
     }
@@ -84,6 +115,7 @@ final class LostUpdates {
             .around(write)
             .filter(each ->
                 each.guards().contains(change.old())
+                    && operation.overlap() != Operation.Overlap.NO
                     && (each.is(Action.SEND) || safeguards.accumulates(each)))
             .findFirst();
     if (repeated.isPresent() || change.constant().matches("(?i)true|false")) {
@@ -107,9 +139,11 @@ final class LostUpdates {
    */
   Stream<Match> wholeRowWrites(Operation operation) {
     Set<String> seen = new HashSet<>();
-    return unprotected(operation)
-        .filter(
-            write -> tables.updatesWholeRow(write.rows().table()) && seen.add(write.rows().table()))
+    return unversioned(operation)
+        .filter(write ->
+            tables.updatesWholeRow(write.rows().table())
+                && (write.has(Trait.MANAGED) || !write.rows().complete())
+                && seen.add(write.rows().table()))
         .flatMap(write -> {
           Target.Change change = write.rows().changes().getFirst();
           boolean exposed =
@@ -126,18 +160,31 @@ final class LostUpdates {
                   .flatMap(each -> each.rows().changes().stream())
                   .map(each -> each.old().field())
                   .toList();
-          Predicate<Target.Change> undone =
-              other -> (exposed || other.computed()) && !own.contains(other.old().field());
+          Set<String> reported = new HashSet<>(own);
+          // Of two operations that compute in Java, each is reported for its own column.
+          boolean computes =
+              operation
+                  .all(write::sharesTableWith)
+                  .flatMap(each -> each.rows().changes().stream())
+                  .anyMatch(Target.Change::computed);
           return rivalsOf(operation, write)
-              .filter(each -> each.write.has(Trait.RELATIVE) || each.changes().anyMatch(undone))
-              .limit(1)
-              .map(each ->
-                  match(
-                      operation,
-                      write,
-                      change,
-                      "Writing the whole row undoes a change by " + each.entry.name() + "."));
-        });
+              .filter(rival -> !computes || rival.write.has(Trait.RELATIVE))
+              .flatMap(rival ->
+                  rival
+                      .columns(exposed)
+                      .filter(reported::add)
+                      .map(column -> {
+                        String field = fieldOf(write, column);
+                        return match(
+                                operation,
+                                write,
+                                change,
+                                "Writing the whole row undoes the change of %s by %s."
+                                    .formatted(field, rival.entry.name()))
+                            .about(field);
+                      }));
+        })
+        .flatMap(exclusion::unlessExcluded);
   }
 
   private Match match(Operation operation, Effect write, Target.Change change, String harm) {
@@ -145,18 +192,24 @@ final class LostUpdates {
     String field =
         change.old().field().isEmpty()
             ? "A value in " + table
-            : table + "." + tables.fieldOf(table, change.old().field());
+            : fieldOf(write, change.old().field());
     String fix =
         write.has(Trait.REDIS)
             ? "Use an atomic command such as INCRBY, or a script."
             : "Change only this column, in one conditional update, or add a version (@Version).";
     return new Match(
-        Fault.LOST_UPDATE,
-        write.has(Trait.REDIS) ? write.scope().name() : table,
-        change.location(),
-        operation,
-        List.of(operation.effects().get(change.old().effect()), write),
-        field + " is read and written without a version or a lock. " + harm,
-        fix);
+            Fault.LOST_UPDATE,
+            write.has(Trait.REDIS) ? write.scope().name() : table,
+            change.location(),
+            operation,
+            List.of(operation.effects().get(change.old().effect()), write),
+            field + " is read and written without a version or a lock. " + harm,
+            fix)
+        .about(fieldOf(write, change.old().field()));
+  }
+
+  private String fieldOf(Effect write, String column) {
+    String table = write.rows().table();
+    return column.isEmpty() ? table : table + "." + tables.fieldOf(table, column);
   }
 }

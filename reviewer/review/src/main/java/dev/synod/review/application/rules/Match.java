@@ -1,28 +1,50 @@
 package dev.synod.review.application.rules;
 
-import dev.synod.core.effect.Trait;
 import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Operation;
 import dev.synod.review.application.operation.Scope;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An operation in which a rule has found its fault.
  *
  * @param cause what one fix changes; matches with the same cause are reported once
+ * @param object as in {@link Occurrence}
  * @param effects those at fault; the report shows the path to the last
  */
 record Match(
     Fault fault,
     String cause,
+    String object,
     Location location,
     Operation operation,
     List<Effect> effects,
     String problem,
-    String fix) {
+    String fix,
+    List<String> doubts) {
+
+  Match(
+      Fault fault,
+      String cause,
+      Location location,
+      Operation operation,
+      List<Effect> effects,
+      String problem,
+      String fix) {
+    this(
+        fault,
+        cause,
+        objectOf(effects.getLast()),
+        location,
+        operation,
+        effects,
+        problem,
+        fix,
+        List.of());
+  }
 
   Match(Fault fault, String cause, Operation operation, Effect effect, String problem, String fix) {
     this(fault, cause, effect.location(), operation, List.of(effect), problem, fix);
@@ -32,11 +54,45 @@ record Match(
     return effects.getLast().scope().transaction();
   }
 
-  /** Returns a sentence for each effect that is a guess, with a leading space. */
-  String assumptions() {
-    return effects.stream()
-        .filter(each -> each.has(Trait.ASSUMED))
-        .map(each -> " The effect of " + each.name() + " is assumed from its name and type.")
-        .collect(Collectors.joining());
+  /** Leaves out the names of variables, which a refactoring changes without any effect. */
+  private static String objectOf(Effect effect) {
+    return effect.rows().table().isEmpty()
+        ? effect.name().substring(effect.name().lastIndexOf('.') + 1)
+        : effect.rows().table();
+  }
+
+  Match about(String other) {
+    return new Match(fault, cause, other, location, operation, effects, problem, fix, doubts);
+  }
+
+  /**
+   * Returns this match at the line from which a scope, such as a transaction, reaches the last
+   * effect.
+   */
+  Match decidedIn(Scope scope) {
+    Effect last = effects.getLast();
+    return new Match(
+        fault,
+        cause,
+        object,
+        last.scope().lineSeenFrom(scope, last.location()),
+        operation,
+        effects,
+        problem,
+        fix,
+        doubts);
+  }
+
+  Match doubting(List<String> more) {
+    return new Match(
+        fault,
+        cause,
+        object,
+        location,
+        operation,
+        effects,
+        problem,
+        fix,
+        Stream.concat(doubts.stream(), more.stream()).distinct().toList());
   }
 }

@@ -9,13 +9,12 @@ import dev.synod.review.application.trace.TracedService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,11 +34,12 @@ public final class Rules {
 
   private Rules() {}
 
-  private static List<Function<Operation, Stream<Match>>> rulesFor(TracedService service) {
+  private static List<Function<Operation, Stream<Match>>> rulesFor(
+      TracedService service, Exclusion exclusion) {
     Safeguards safeguards = new Safeguards(service);
-    LostUpdates updates = new LostUpdates(service, safeguards);
-    RaceRules races = new RaceRules(service, safeguards);
-    DeliveryRules delivery = new DeliveryRules(safeguards);
+    LostUpdates updates = new LostUpdates(service, safeguards, exclusion);
+    RaceRules races = new RaceRules(service, safeguards, exclusion);
+    DeliveryRules delivery = new DeliveryRules(service.tables(), safeguards);
     AcknowledgmentRules acknowledgment = new AcknowledgmentRules(service, safeguards);
     TransactionRules transactions = new TransactionRules(service);
     ClientRules clients = new ClientRules(service);
@@ -47,7 +47,7 @@ public final class Rules {
         updates::dependentChanges,
         updates::wholeRowWrites,
         races::unlockBeforeCommit,
-        races::checkThenInsert,
+        new InsertRules(service.tables(), exclusion)::checkThenInsert,
         races::jobOnEveryReplica,
         delivery::dualWrite,
         delivery::sendAfterCommit,
@@ -58,6 +58,7 @@ public final class Rules {
         acknowledgment::consumerNotIdempotent,
         acknowledgment::messageDropped,
         acknowledgment::rowDropped,
+        transactions::selfDeadlock,
         transactions::nestedTransaction,
         transactions::callInTransaction,
         transactions::noTransactionManager,
@@ -71,9 +72,11 @@ public final class Rules {
   }
 
   /** Returns the suspicions, the most harmful first, and reports where a rule has failed. */
-  public static List<Suspicion> apply(TracedService service, Consumer<EntryPoint> failed) {
+  public static List<Suspicion> apply(
+      TracedService service, Consumer<EntryPoint> failed, Consumer<Effect> unverifiedLocks) {
     List<Match> matches = new ArrayList<>();
-    for (Function<Operation, Stream<Match>> rule : rulesFor(service)) {
+    for (Function<Operation, Stream<Match>> rule :
+        rulesFor(service, new Exclusion(service, unverifiedLocks))) {
       for (Operation operation : service.operations()) {
         try {
           rule.apply(operation).forEach(matches::add);
@@ -83,6 +86,16 @@ public final class Rules {
       }
     }
     matches.sort(Comparator.comparing(Match::fault));
+    Set<List<Object>> seen = new HashSet<>();
+    matches.removeIf(each ->
+        !seen.add(
+            List.of(
+                each.fault(),
+                each.object(),
+                each.location(),
+                each.operation().entry(),
+                each.doubts(),
+                each.effects().getLast().location())));
     Map<List<Object>, List<Match>> byCause = new LinkedHashMap<>();
     Map<EntryPoint, List<Map.Entry<Match, List<Match>>>> byEntry = new HashMap<>();
     for (Match match : matches) {
@@ -97,12 +110,24 @@ public final class Rules {
       group.add(match);
       earlier.add(Map.entry(match, group));
     }
-    return byCause.values().stream().map(Rules::merge).toList();
+    return byCause.values().stream()
+        .map(group ->
+            new Suspicion(
+                group.getFirst().fault(),
+                group.getFirst().cause(),
+                group.stream().map(each -> occurrence(service, each)).toList()))
+        .toList();
   }
 
-  /** Whether two matches of an operation concern one client, or the extent of one transaction. */
+  /**
+   * Whether two matches of an operation concern one client, its whole work, or the extent of one
+   * transaction.
+   */
   private static boolean sharesFix(Match first, Match second) {
     if (first.fault() == second.fault()) {
+      if (first.fault() == Fault.CONSUMER_NOT_IDEMPOTENT || first.fault() == Fault.NO_TRANSACTION) {
+        return true;
+      }
       return (FIXED_BY_OUTBOX.contains(first.fault())
               || first.fault() == Fault.UNLOCK_BEFORE_COMMIT)
           && first.transaction().isPresent()
@@ -116,43 +141,26 @@ public final class Rules {
             || second.fault() == Fault.UNCONFIRMED_SEND);
   }
 
-  private static Suspicion merge(List<Match> matches) {
-    Match first = matches.getFirst();
-    Map<EntryPoint, List<Effect>> byEntry = new LinkedHashMap<>();
-    Map<Fault, String> problems = new TreeMap<>();
-    for (Match each : matches) {
-      byEntry
-          .computeIfAbsent(each.operation().entry(), key -> new ArrayList<>())
-          .addAll(each.effects());
-      problems.putIfAbsent(each.fault(), each.problem());
-    }
-    List<String> others = matches.stream().map(Match::cause).distinct().skip(1).toList();
-    String problem =
-        String.join(" ", problems.values())
-            + first.assumptions()
-            + (others.isEmpty() ? "" : " The same applies to " + String.join(", ", others) + ".");
-    List<Suspicion.Occurrence> occurrences =
-        byEntry.entrySet().stream()
-            .map(each -> occurrence(each.getKey(), each.getValue()))
-            .toList();
-    return new Suspicion(
-        first.fault(),
-        first.cause(),
-        first.location(),
-        problem,
-        first.fix(),
-        pathOf(first),
-        occurrences);
-  }
-
-  private static Suspicion.Occurrence occurrence(EntryPoint entry, List<Effect> effects) {
-    return new Suspicion.Occurrence(
-        entry,
-        effects.stream().map(Effect::location).distinct().toList(),
-        effects.stream()
-            .map(each -> each.rows().table())
-            .filter(table -> !table.isEmpty())
-            .collect(Collectors.toCollection(TreeSet::new)));
+  private static Occurrence occurrence(TracedService service, Match match) {
+    Occurrence.Caller caller =
+        new Occurrence.Caller(
+            match.operation().entry(),
+            match.effects().stream().map(Effect::location).distinct().toList(),
+            match.effects().stream()
+                .map(each -> each.rows().table())
+                .filter(table -> !table.isEmpty())
+                .collect(Collectors.toSet()));
+    return new Occurrence(
+        match.fault(),
+        match.cause(),
+        match.object(),
+        service.program().memberAt(match.location()),
+        match.location(),
+        match.problem(),
+        match.fix(),
+        pathOf(match),
+        List.of(caller),
+        match.doubting(new Doubts(service.tables()).of(match)).doubts());
   }
 
   /** Lists the effects in their order, with the methods that lead to the last. */

@@ -6,35 +6,67 @@ import dev.synod.findings.Finding.Evidence;
 import dev.synod.findings.Finding.Step;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.source.RuleTable;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A probable fault that was found by reading. No text contains a literal of the source other than a
- * route.
+ * The occurrences of a probable fault that a report shows together.
  *
- * @param subject the cause, such as {@code Loans.lend} or an entity; unique for the rule in a
- *     review
- * @param problem one or two sentences about the code
- * @param path from an entry point to the effects at fault
- * @param occurrences each entry point that reaches the cause, beginning with that of the path
+ * @param subject the cause, such as {@code Loans.lend} or an entity
+ * @param occurrences not empty; the least doubtful first
  */
-public record Suspicion(
-    Fault fault,
-    String subject,
-    Location location,
-    String problem,
-    String fix,
-    List<Step> path,
-    List<Occurrence> occurrences) {
+public record Suspicion(Fault fault, String subject, List<Occurrence> occurrences) {
 
-  /** An entry point, its effects at fault, and the tables or entities that they concern. */
-  public record Occurrence(EntryPoint entry, List<Location> locations, Set<String> tables) {}
+  public Location location() {
+    return occurrences.getFirst().location();
+  }
 
-  /** Returns the name by which a team accepts the suspicion. */
+  /** Returns the problem of the first occurrence of each rule, and the doubts about the first. */
+  public String problem() {
+    Map<Fault, String> problems = new LinkedHashMap<>();
+    occurrences.forEach(each -> problems.putIfAbsent(each.fault(), each.problem()));
+    return Stream.concat(problems.values().stream(), occurrences.getFirst().doubts().stream())
+        .collect(Collectors.joining(" "));
+  }
+
+  public String fix() {
+    return occurrences.getFirst().fix();
+  }
+
+  public List<Step> path() {
+    return occurrences.getFirst().path();
+  }
+
+  /** Returns whether each occurrence rests on a guess. */
+  public boolean hasLowRank() {
+    return occurrences.stream().noneMatch(each -> each.doubts().isEmpty());
+  }
+
+  /** Returns each entry point once, with its effects in all occurrences. */
+  public List<Occurrence.Caller> callers() {
+    Map<EntryPoint, Occurrence.Caller> all = new LinkedHashMap<>();
+    occurrences.stream()
+        .flatMap(each -> each.callers().stream())
+        .forEach(each ->
+            all.merge(
+                each.entry(),
+                each,
+                (one, other) ->
+                    new Occurrence.Caller(
+                        one.entry(),
+                        Stream.concat(one.locations().stream(), other.locations().stream())
+                            .distinct()
+                            .toList(),
+                        Stream.concat(one.tables().stream(), other.tables().stream())
+                            .collect(Collectors.toSet()))));
+    return List.copyOf(all.values());
+  }
+
+  /** Returns the name by which a team accepts all occurrences, including later ones. */
   public String id() {
     return subject + ":" + fault.rule();
   }
@@ -46,7 +78,7 @@ public record Suspicion(
    * @param conclusion a sentence on whether the suspicion was confirmed, or on how to confirm it
    */
   public Finding finding(Finding.Level level, UnaryOperator<Location> shown, String conclusion) {
-    Location at = shown.apply(location);
+    Location at = shown.apply(location());
     String others =
         Stream.concat(
                 otherEntryPoints().stream(),
@@ -57,52 +89,28 @@ public record Suspicion(
         subject,
         at,
         level,
-        "Suspicion: " + problem,
+        "Suspicion: " + problem(),
         Stream.of(new Evidence("Trigger", fault.event(), ""), new Evidence("Also", others, ""))
             .filter(each -> !each.text().isEmpty())
             .toList(),
-        List.of(new Finding.Fix(at, fix)),
+        List.of(new Finding.Fix(at, fix())),
         conclusion,
-        path,
+        path(),
         null);
   }
 
   /** Returns the entry points that reach the cause, except that of the path. */
   public List<String> otherEntryPoints() {
-    return occurrences.stream().map(each -> each.entry().name()).distinct().skip(1).toList();
+    return callers().stream().map(each -> each.entry().name()).distinct().skip(1).toList();
   }
 
   /** Returns the effects at fault that are not on the path. */
   public List<Location> otherPlaces() {
-    List<Location> steps = path.stream().map(Step::location).toList();
-    return occurrences.stream()
+    List<Location> steps = path().stream().map(Step::location).toList();
+    return callers().stream()
         .flatMap(each -> each.locations().stream())
-        .filter(at -> !steps.contains(at) && !at.equals(location))
+        .filter(at -> !steps.contains(at) && !at.equals(location()))
         .distinct()
         .toList();
-  }
-
-  /** Returns this suspicion with the name of its service before the subject. */
-  public Suspicion in(String service) {
-    return new Suspicion(fault, service + "/" + subject, location, problem, fix, path, occurrences);
-  }
-
-  /** Adds the entry points of another service that reach the same cause. */
-  public Suspicion withOccurrencesOf(Suspicion other) {
-    if (hasUnknownCaller() && !other.hasUnknownCaller()) {
-      return other;
-    }
-    return new Suspicion(
-        fault,
-        subject,
-        location,
-        problem,
-        fix,
-        path,
-        Stream.concat(occurrences.stream(), other.occurrences.stream()).distinct().toList());
-  }
-
-  private boolean hasUnknownCaller() {
-    return occurrences.getFirst().entry().kind() == EntryPoint.Kind.METHOD;
   }
 }

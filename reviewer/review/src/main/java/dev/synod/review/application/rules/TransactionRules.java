@@ -8,7 +8,9 @@ import dev.synod.review.application.operation.Operation;
 import dev.synod.review.application.operation.Scope;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.JavaType;
+import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.trace.TracedService;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
 
 /** The faults in the extent of a transaction. */
 record TransactionRules(TracedService service) {
+  private static final String ONE_TRANSACTION =
+      "Use one transaction, or begin the second after the first has ended.";
 
   private String exhaustingRequests() {
     OptionalInt size = service.service().poolSize();
@@ -75,13 +79,58 @@ record TransactionRules(TracedService service) {
                       holderAt(operation, inner).orElseThrow().name(),
                       exhaustingRequests());
           return new Match(
-              Fault.NESTED_TRANSACTION,
-              inner.name(),
-              operation,
-              inner,
-              problem,
-              "Use one transaction, or begin the second after the first has ended.");
+                  Fault.NESTED_TRANSACTION,
+                  inner.name(),
+                  operation,
+                  inner,
+                  problem,
+                  ONE_TRANSACTION)
+              .decidedIn(holderAt(operation, inner).orElseThrow());
         });
+  }
+
+  /** Finds the inner transactions that write a row which a suspended transaction has locked. */
+  Stream<Match> selfDeadlock(Operation operation) {
+    RowRelations rows = new RowRelations(operation, service.tables());
+    return operation
+        .all(each -> each.is(Action.BEGIN) && each.scope().transaction().isPresent())
+        .flatMap(inner -> {
+          Optional<Scope> outer = inner.scope().transaction();
+          List<Effect> locks =
+              operation
+                  .before(inner)
+                  .filter(each ->
+                      each.scope().transaction().equals(outer)
+                          && (each.is(Action.READ)
+                              ? each.has(Trait.EXCLUSIVE)
+                              : each.is(Action.UPDATE) && !each.has(Trait.MANAGED)))
+                  .toList();
+          return operation
+              .after(inner)
+              .takeWhile(each -> !each.is(Action.COMMIT))
+              .filter(each -> each.isWrite() && !each.is(Action.INSERT))
+              .flatMap(write ->
+                  locks.stream()
+                      .filter(lock ->
+                          lock.sharesTableWith(write)
+                              && !rows.areUnrelated(lock.arguments(), write.arguments()))
+                      .map(lock -> selfDeadlock(operation, inner, lock, write)))
+              .limit(1);
+        });
+  }
+
+  private static Match selfDeadlock(Operation operation, Effect inner, Effect lock, Effect write) {
+    String problem =
+        "%s, in a new transaction, waits for the row that %s has locked in the suspended one."
+            .formatted(write.name(), lock.name());
+    return new Match(
+        Fault.NESTED_TRANSACTION,
+        inner.name(),
+        inner.location(),
+        operation,
+        List.of(lock, write),
+        problem + " One execution deadlocks.",
+        ONE_TRANSACTION);
   }
 
   Stream<Match> callInTransaction(Operation operation) {
@@ -99,12 +148,14 @@ record TransactionRules(TracedService service) {
                       call.name(),
                       exhaustingRequests());
           return new Match(
-              Fault.CALL_IN_TRANSACTION,
-              call.client(),
-              operation,
-              call,
-              problem + (call.has(Trait.ADDITIVE) ? " A rollback leaves the object behind." : ""),
-              "Make the call before or after the transaction.");
+                  Fault.CALL_IN_TRANSACTION,
+                  call.client(),
+                  operation,
+                  call,
+                  problem
+                      + (call.has(Trait.ADDITIVE) ? " A rollback leaves the object behind." : ""),
+                  "Make the call before or after the transaction.")
+              .decidedIn(holderAt(operation, call).orElseThrow());
         });
   }
 
@@ -115,9 +166,8 @@ record TransactionRules(TracedService service) {
         .all(each ->
             each.isWrite() && each.has(Trait.MONGODB) && each.scope().transaction().isPresent())
         .limit(1)
-        .filter(any ->
-            service.factories().stream()
-                .noneMatch(method -> method.tree().toString().contains("MongoTransactionManager")))
+        .filter(
+            any -> service.factories().stream().noneMatch(TransactionRules::mayCreateMongoManager))
         .map(write ->
             new Match(
                 Fault.NO_TRANSACTION_MANAGER,
@@ -129,6 +179,15 @@ record TransactionRules(TracedService service) {
                 fix));
   }
 
+  /** The factory returns a transaction manager, and names or imports that of MongoDB. */
+  private static boolean mayCreateMongoManager(SourceType.Method factory) {
+    String result = factory.returnType(JavaType.UNKNOWN).simpleName();
+    return result.endsWith("TransactionManager")
+        && Stream.of("MongoTransactionManager", "ReactiveMongoTransactionManager")
+            .anyMatch(
+                name -> result.equals(name) || !factory.owner().resolve(name).name().equals(name));
+  }
+
   Stream<Match> noTransaction(Operation operation) {
     if (operation.all(Action.BEGIN).anyMatch(each -> each.has(Trait.MANUAL))) {
       return Stream.empty();
@@ -136,7 +195,7 @@ record TransactionRules(TracedService service) {
     List<Effect> writes =
         operation
             .all(each -> each.isWrite() && isOfJdbc(each) && each.scope().transaction().isEmpty())
-            .filter(each -> !each.rows().table().isEmpty() && !Safeguards.isBookkeeping(each))
+            .filter(each -> !each.rows().table().isEmpty())
             .filter(each ->
                 Stream.of(Scope.Kind.CATCH, Scope.Kind.ONCE, Scope.Kind.AFTER_COMMIT)
                     .noneMatch(each.scope()::isWithin))
@@ -147,7 +206,8 @@ record TransactionRules(TracedService service) {
                 .filter(first -> belongTogether(operation, first, second))
                 .limit(1)
                 .map(first -> noTransaction(operation, first, second)))
-        .limit(1);
+        .sorted(
+            Comparator.comparing(each -> each.effects().stream().anyMatch(Doubts::suggestsLog)));
   }
 
   /**
@@ -188,7 +248,9 @@ record TransactionRules(TracedService service) {
     return new Match(
         Fault.NO_TRANSACTION,
         method.name(),
-        bypassed.map(Scope::location).orElse(second.location()),
+        bypassed
+            .map(Scope::location)
+            .orElse(second.scope().lineSeenFrom(first.scope(), second.location())),
         operation,
         List.of(first, second),
         "%s and %s commit separately%s.".formatted(first.name(), second.name(), reason),
@@ -204,8 +266,7 @@ record TransactionRules(TracedService service) {
     String problem = " joins a transaction that has committed, so JPA does not flush the change.";
     String fix = "Run the listener in the BEFORE_COMMIT phase, or in a transaction of its own.";
     return operation
-        .all(TransactionRules::isOfJpa)
-
+        .all(each -> isOfJpa(each) && each.scope().isWithin(Scope.Kind.AFTER_COMMIT))
         // With open-in-view, a later transaction flushes the change.
         .filter(write -> operation.after(write).noneMatch(each -> each.is(Action.BEGIN)))
         .flatMap(write ->

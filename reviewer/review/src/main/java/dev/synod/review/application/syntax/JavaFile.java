@@ -19,11 +19,20 @@ public record JavaFile(String path, CompilationUnitTree unit, SourcePositions po
               positions.getEndPosition(unit, method.getReturnType());
           default -> positions.getStartPosition(unit, tree);
         };
-    return new Location(path, (int) unit.getLineMap().getLineNumber(Math.max(0, position)), "");
+    return new Location(path, lineAt(position), "");
   }
 
   /** Returns the name of the package with a final dot, or nothing for the default package. */
   String prefix() {
     return unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
+  }
+
+  boolean contains(Tree tree, Location line) {
+    return lineAt(positions.getStartPosition(unit, tree)) <= line.line()
+        && line.line() <= lineAt(positions.getEndPosition(unit, tree));
+  }
+
+  private int lineAt(long position) {
+    return (int) unit.getLineMap().getLineNumber(Math.max(0, position));
   }
 }

@@ -2,12 +2,15 @@ package dev.synod.review.application.syntax;
 
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.LibraryCall;
+import dev.synod.engines.store.Location;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +29,9 @@ public final class Program {
 
   private final Map<String, SourceType> types = new LinkedHashMap<>();
   private final Map<String, List<SourceType>> subtypes = new HashMap<>();
+  private final Map<String, List<SourceType>> typesByFile = new HashMap<>();
   private final Map<String, List<String>> imports = new HashMap<>();
+  private final Map<String, Optional<LibraryCall>> meanings = new HashMap<>();
   private final Map<String, Boolean> jdkClasses = new HashMap<>();
   private final Map<ModifiersTree, Annotations> annotations = new HashMap<>();
   private final Map<List<Object>, List<JavaType>> importers = new HashMap<>();
@@ -35,7 +40,7 @@ public final class Program {
   private final Map<String, Function<String, Optional<LibraryCall>>> libraries = new HashMap<>();
 
   public Program(List<JavaFile> files) {
-    for (JavaFile file : files) {
+    for (JavaFile file : files.stream().sorted(Comparator.comparing(JavaFile::path)).toList()) {
       imports.put(
           file.path(),
           file.unit().getImports().stream()
@@ -56,6 +61,7 @@ public final class Program {
       if (member instanceof ClassTree declaration) {
         SourceType type = new SourceType(this, file, declaration, outer);
         types.putIfAbsent(type.type().name(), type);
+        typesByFile.computeIfAbsent(file.path(), any -> new ArrayList<>()).add(type);
         declare(file, declaration.getMembers(), type);
       }
     }
@@ -63,6 +69,25 @@ public final class Program {
 
   public Stream<SourceType> types() {
     return types.values().stream();
+  }
+
+  /**
+   * Returns the innermost method that contains a line, as in {@code Orders.place}, or else its
+   * class.
+   */
+  public String memberAt(Location line) {
+    for (SourceType type : typesByFile.getOrDefault(line.file(), List.of()).reversed()) {
+      if (type.file().contains(type.tree(), line)) {
+        return type.title()
+            + type.tree().getMembers().stream()
+                .filter(each -> each instanceof MethodTree && type.file().contains(each, line))
+                .map(
+                    each -> "." + ((MethodTree) each).getName().toString().replace("<init>", "new"))
+                .findFirst()
+                .orElse("");
+      }
+    }
+    return "";
   }
 
   /** Returns the names that any file imports. */
@@ -85,14 +110,31 @@ public final class Program {
     return calls.computeIfAbsent(
         List.of(type.name(), method),
         key ->
-            type.ancestors().stream()
-                .filter(each -> each.source() == null)
+            libraryTypesOf(type)
                 .flatMap(each ->
                     libraries
                         .computeIfAbsent(each.name(), LibraryCall::methodsOf)
                         .apply(method)
                         .stream())
                 .findFirst());
+  }
+
+  /**
+   * An interface over an entity that only a library implements is a repository, whichever library
+   * that is.
+   */
+  private Stream<JavaType> libraryTypesOf(JavaType type) {
+    List<JavaType> named = type.ancestors().stream().filter(each -> each.source() == null).toList();
+    boolean generated =
+        type.source() != null && type.source().isInterface() && implementationsOf(type).isEmpty();
+    return Stream.concat(
+        named.stream(),
+        named.stream()
+            .filter(any -> generated)
+            .flatMap(each -> each.arguments().stream())
+            .filter(each -> each.annotations().has(Action.ENTITY))
+            .map(entity ->
+                JavaType.named(entity.annotations().has("TableName") ? "~Mapper" : "~Repository")));
   }
 
   /** Returns the types from which a class may import a static member. */
@@ -170,7 +212,9 @@ public final class Program {
               type.simpleName(),
               each,
               owner,
-              libraryCall(JavaType.named("@"), type.simpleName()).orElse(NO_MEANING)));
+              meanings
+                  .computeIfAbsent(type.simpleName(), LibraryCall::ofAnnotation)
+                  .orElse(NO_MEANING)));
       if (type.source() != null) {
         found.addAll(type.source().annotations().all());
       }

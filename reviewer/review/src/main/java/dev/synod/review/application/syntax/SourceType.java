@@ -78,6 +78,16 @@ public final class SourceType {
       return owner.resolve(tree.getParameters().get(index).getType(), receiver);
     }
 
+    /** Returns the name of a parameter, followed by the names that its annotations give. */
+    public List<String> parameterNames(int index) {
+      VariableTree parameter = tree.getParameters().get(index);
+      return Stream.concat(
+              Stream.of(parameter.getName().toString()),
+              owner.annotationsOf(parameter.getModifiers()).all().stream()
+                  .flatMap(each -> each.values("value", "name").stream()))
+          .toList();
+    }
+
     public JavaType returnType(JavaType receiver) {
       return owner.resolve(tree.getReturnType(), receiver);
     }
@@ -211,13 +221,20 @@ public final class SourceType {
         }
         return parameter.getBounds().isEmpty()
             ? JavaType.UNKNOWN
-            : resolve(parameter.getBounds().getFirst().toString().replaceFirst("<.*", ""));
+            : rawType(parameter.getBounds().getFirst());
       }
     }
     // A single letter is the type variable of a method.
     return name.length() == 1 || name.equals("Object") || name.equals("val")
         ? JavaType.UNKNOWN
         : resolve(name);
+  }
+
+  /** Leaves out the arguments of a bound, which may name its own variable. */
+  private JavaType rawType(Tree bound) {
+    return resolve(
+        bound instanceof ParameterizedTypeTree generic ? generic.getType() : bound,
+        JavaType.UNKNOWN);
   }
 
   List<JavaType> ancestors() {

@@ -40,7 +40,8 @@ final class Beans {
   final Program program;
   final Tables tables;
   final Set<SourceType> all;
-  final List<SourceType> repositories;
+  final Pointcuts transactional;
+  private final Map<String, SourceType> repositories = new HashMap<>();
   final List<SourceType.Method> factories;
   final List<SourceType.Method> listeners;
 
@@ -55,15 +56,13 @@ final class Beans {
   /** The annotations that have no effect, because the application does not enable them. */
   final Set<String> disabled = new HashSet<>();
 
-  final Map<SourceType.Method, Integer> stepsByMethod = new HashMap<>();
-
-  /** The results of long methods without effects. */
-  final Map<List<Object>, Value> idleResults = new HashMap<>();
-
   /**
    * How often each advice proceeds; 0 if the advice neither locks, retries nor guards its target.
    */
   final Map<SourceType.Method, Integer> proceedings = new HashMap<>();
+
+  /** The classes that a call on an abstract type reaches. */
+  final Map<List<Object>, List<SourceType>> targets = new HashMap<>();
 
   private final Map<List<Object>, Value> values = new HashMap<>();
 
@@ -71,6 +70,7 @@ final class Beans {
     this.service = service;
     this.program = program;
     this.tables = tables;
+    transactional = Pointcuts.of(service.schema().transactional());
     factories =
         program
             .types()
@@ -92,16 +92,18 @@ final class Beans {
                     && isActive(each.annotations())
                     && (each.annotations().has(Action.BEAN) || produced.contains(each)))
             .collect(Collectors.toCollection(LinkedHashSet::new));
-    repositories =
-        program
-            .types()
-            .filter(each ->
-                each.isInterface()
-                    && program
-                        .libraryCall(each.type(), "save")
-                        .filter(row -> row.action() == Action.SAVE)
-                        .isPresent())
-            .toList();
+    program
+        .types()
+        .filter(each ->
+            each.isInterface()
+                && program
+                    .libraryCall(each.type(), "save")
+                    .filter(row -> row.action() == Action.SAVE)
+                    .isPresent())
+        .forEach(each ->
+            each.type().ancestors().stream()
+                .skip(1)
+                .forEach(parent -> repositories.putIfAbsent(parent.name(), each)));
     findCollaborators();
     List<SourceType.Method> methods = all.stream().flatMap(SourceType::methods).distinct().toList();
     listeners =
@@ -124,6 +126,14 @@ final class Beans {
             .forEach(type -> collaborators.add(type.name())));
   }
 
+  Optional<SourceType> repositoryFor(JavaType supertype) {
+    return Optional.ofNullable(repositories.get(supertype.name()));
+  }
+
+  boolean isInjected(SourceType bean) {
+    return bean.type().ancestors().stream().anyMatch(each -> collaborators.contains(each.name()));
+  }
+
   /** Without an application class, the source is a library that may be enabled elsewhere. */
   private void findDisabled() {
     if (program.hasAnnotation("SpringBootApplication")) {
@@ -144,7 +154,7 @@ final class Beans {
 
   /** A pointcut names an annotation by its type, by a parameter, or through another pointcut. */
   private void addAdvice(SourceType.Method method) {
-    String own = method.annotations().find("Around").orElseThrow().source("value");
+    String own = method.annotations().find("Around").orElseThrow().value("value");
     String pointcut =
         own
             + method
@@ -152,7 +162,7 @@ final class Beans {
                 .methods()
                 .filter(each -> own.contains(each.name() + "("))
                 .flatMap(each -> each.annotations().find("Pointcut").stream())
-                .map(each -> each.source("value"))
+                .map(each -> each.value("value"))
                 .collect(Collectors.joining());
     Pattern.compile("@(?:annotation|within)\\(\\s*(?:[\\w.]*\\.)?(\\w+)")
         .matcher(pointcut)
@@ -161,7 +171,7 @@ final class Beans {
         .map(name ->
             method.tree().getParameters().stream()
                 .filter(each -> each.getName().contentEquals(name))
-                .map(each -> each.getType().toString())
+                .map(each -> method.owner().resolve(each.getType(), JavaType.UNKNOWN).simpleName())
                 .findFirst()
                 .orElse(name))
         .distinct()
@@ -175,13 +185,13 @@ final class Beans {
     return annotations
         .find("Profile")
         .map(profile -> {
-          String expression = profile.source("value");
+          String expression = String.join(" ", profile.values("value"));
           List<Boolean> terms =
               Pattern.compile("(!?)([\\w.-]+)")
                   .matcher(expression)
                   .results()
                   .map(term ->
-                      (service.profiles().isEmpty() || !expression.contains("\""))
+                      (service.profiles().isEmpty() || !profile.isLiteral("value"))
                           ? !term.group(1).isEmpty()
                               || !NOT_DEPLOYED.matcher(term.group(2)).matches()
                           : term.group(1).isEmpty() == service.profiles().contains(term.group(2)))

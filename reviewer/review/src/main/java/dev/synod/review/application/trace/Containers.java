@@ -1,6 +1,7 @@
 package dev.synod.review.application.trace;
 
 import dev.synod.core.effect.Action;
+import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
 import dev.synod.review.application.operation.Target;
 import java.util.List;
@@ -46,6 +47,10 @@ record Containers(Interpreter interpreter) {
     new LibraryEffects(interpreter).mark(call);
     recordSharedAccess(call);
     Value fromCallbacks = name.equals("orElseThrow") ? Value.UNKNOWN : runCallbacks(call);
+    if (name.equals("orElseThrow")) {
+      interpreter.trace.asserted =
+          interpreter.trace.asserted.plus(interpreter.trace.outcomes(container, Origin::present));
+    }
     if (name.equals("forEach") || name.equals("ifPresent")) {
       new RemoteCalls(interpreter).drop(fromCallbacks, call);
     }
@@ -93,7 +98,7 @@ record Containers(Interpreter interpreter) {
           List.of(),
           call.variable(),
           call.location(),
-          call.inputs().origins(),
+          call.inputs().sources(),
           Target.NONE);
     }
   }
@@ -107,7 +112,14 @@ record Containers(Interpreter interpreter) {
         call.method().equals("orElseGet") ? List.of() : List.of(call.receiver().element());
     Supplier<Value> run = () -> interpreter.either(callbacks, each -> each.call(element));
     if (call.method().startsWith("ifPresent") || element.isEmpty()) {
-      return trace.guardedBy(call.receiver().origins(), run);
+      return trace.guardedBy(
+          call.receiver()
+              .origins()
+              .plus(
+                  element.isEmpty()
+                      ? trace.outcomes(call.receiver(), Origin::absent)
+                      : Origins.NONE),
+          run);
     }
     return trace.within(
         trace.open(call.method().equals("forEach") ? Scope.Kind.LOOP : Scope.Kind.BRANCH), run);

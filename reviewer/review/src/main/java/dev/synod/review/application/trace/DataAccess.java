@@ -7,14 +7,17 @@ import dev.synod.core.sql.SqlShape;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Method declaration) {
 
-  private static final Pattern PARAMETER =
-      Pattern.compile(":?[#$]\\{[^}]*}|(?<!:):\\w+|</?script>");
   private static final Pattern NAMED_LOCK =
       Pattern.compile(
           "(?i)\\b(pg_(try_)?advisory_(xact_)?lock|get_lock|(pg_advisory_unlock|release_lock))");
@@ -40,7 +41,6 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
       Pattern.compile("(?i)\\s*select\\s+(?:\\w+\\.)?(\\w+)\\s+from");
   private static final Pattern LOCK_MODE =
       Pattern.compile("PESSIMISTIC|FORCE_INCREMENT|(?i:for update)");
-  private static final Pattern RANDOM = Pattern.compile("(?i)random|generate");
 
   /** Returns the entity that the type of the repository or an argument names. */
   Optional<JavaType> entity() {
@@ -52,8 +52,10 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
                     each.isKnown()
                         && !each.name().startsWith("java.")
                         && (each.source() == null || !each.source().isInterface())),
-            call.arguments().stream()
-                .map(Value::type)
+            Stream.concat(
+                    call.arguments().stream().map(Value::type),
+                    Stream.ofNullable(declaration)
+                        .map(each -> each.returnType(call.receiver().type())))
                 .filter(each -> each.annotations().has(Action.ENTITY)))
         .findFirst();
   }
@@ -64,7 +66,7 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
       return accessKey(row);
     }
     String table = entity().map(JavaType::simpleName).orElse("");
-    Target.Rows rows = new Target.Rows(table, condition(), List.of());
+    Target.Rows rows = Conditions.of(call).in(table);
     List<Trait> traits = new ArrayList<>(row.traits());
     if (row.action() != Action.READ && interpreter.beans.tables.isManaged(table)) {
       traits.add(Trait.MANAGED);
@@ -79,32 +81,14 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
     };
   }
 
-  /** Returns the fields in the name of a derived query, or else the getters in its criteria. */
-  private Set<String> condition() {
-    // Two operations do not draw the same random value.
-    if (call.argument(0).terms().hasName(RANDOM)) {
-      return Set.of();
-    }
-    int by = call.method().indexOf("By");
-    if (by < 0) {
-      return Tables.columns(
-          call.inputs()
-              .terms()
-              .names()
-              .filter(name -> name.startsWith("get"))
-              .map(name -> name.substring(3))
-              .toList());
-    }
-    String fields = call.method().substring(by + 2).replaceFirst("OrderBy.*", "");
-    return Tables.columns(List.of(fields.split("(And|Or)(?=\\p{Lu})", -1)));
-  }
-
   /** Redis is one table whose condition is the key. A write in a finally block releases a lock. */
   private Value accessKey(LibraryCall row) {
     Trace trace = interpreter.trace;
     Set<String> key = Set.of(call.argument(0).text());
+    Target.Rows rows =
+        Target.Rows.of("Redis", Map.of(call.argument(0).text(), call.argument(0).sources()), key);
     if (row.action() == Action.READ) {
-      return read(new ArrayList<>(row.traits()), new Target.Rows("Redis", key, List.of()), "");
+      return read(new ArrayList<>(row.traits()), rows, "");
     }
     if (trace.scope.nearest(Scope.Kind.FINALLY).isPresent()
         && trace.effects.stream().anyMatch(each -> each.is(Action.LOCK) && each.has(Trait.REDIS))) {
@@ -114,9 +98,9 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
         changesIn(call.argument(1), "Redis", "").stream()
             .filter(each ->
                 !row.has(Trait.RELATIVE)
-                    && trace.effects.get(each.old().effect()).rows().condition().equals(key))
+                    && trace.effects.get(each.old().effect()).rows().tested().equals(key))
             .toList();
-    return write(row.action(), row.traits(), new Target.Rows("Redis", key, changes));
+    return write(row.action(), row.traits(), rows.changing(changes));
   }
 
   /** Evaluates SQL or JPQL. */
@@ -130,13 +114,15 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
               call,
               Target.NONE));
     }
-    String text = PARAMETER.matcher(sql.replace("<script>", "")).replaceAll("?");
+    BoundSql bound = BoundSql.of(sql, call, declaration, interpreter.fields);
+    String text = bound.text();
     SqlShape shape = interpreter.beans.tables.shapeOf(text);
     String table =
-        shape.table().matches("\\w+")
+        shape.table().matches("\\w+") && !BoundSql.isPlaceholder(shape.table())
             ? interpreter.beans.tables.nameOf(shape.table())
             : entity().map(JavaType::simpleName).orElse("");
-    Target.Rows rows = new Target.Rows(table, Tables.columns(shape.condition()), List.of());
+    Target.Rows rows =
+        (given.contains(Trait.FLUENT) ? Conditions.of(call) : Conditions.of(bound)).in(table);
     List<Trait> traits = new ArrayList<>(shape.locking() ? List.of(Trait.EXCLUSIVE) : List.of());
     Matcher column = ONE_COLUMN.matcher(text);
     return switch (shape.verb()) {
@@ -144,9 +130,9 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
           write(
               Action.INSERT,
               UPSERT.matcher(text).find() ? List.of(Trait.REPEATABLE, Trait.EXCLUSIVE) : List.of(),
-              rows);
+              rows.assigning(bound.inserted(), !bound.inserted().isEmpty()));
       case DELETE -> write(Action.DELETE, traits, rows);
-      case UPDATE -> update(shape, rows);
+      case UPDATE -> update(shape, bound, rows);
       case SELECT, OTHER ->
           given.contains(Trait.WRITING)
               ? write(Action.UPDATE, traits, rows)
@@ -155,14 +141,16 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
   }
 
   /** An update is safe if the database computes the value, or tests a column that it assigns. */
-  private Value update(SqlShape shape, Target.Rows rows) {
+  private Value update(SqlShape shape, BoundSql bound, Target.Rows rows) {
+    Map<String, Symbol> values = new TreeMap<>();
     List<Trait> traits = new ArrayList<>();
     List<Target.Change> changes = new ArrayList<>();
     shape
         .assignments()
         .forEach((name, expression) -> {
           String column = Tables.column(name);
-          if (rows.condition().contains(column)) {
+          values.put(column, bound.valueOf(expression).symbol());
+          if (shape.condition().contains(name)) {
             traits.add(Trait.EXCLUSIVE);
           }
           if (Pattern.compile("(?i)\\b" + Pattern.quote(name) + "\\b.*[-+]")
@@ -172,14 +160,26 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
             return;
           }
           call.arguments().forEach(each -> changes.addAll(changesIn(each, rows.table(), column)));
-          if (changes.isEmpty() && SqlShape.isLiteral(expression)) {
-            readsOf(interpreter.trace.conditions(), rows.table())
-                .filter(old -> old.field().equals(column))
-                .forEach(old ->
-                    changes.add(new Target.Change(old, call.location(), false, true, expression)));
+          if (changes.isEmpty()) {
+            changes.addAll(transitions(rows.table(), column, bound.valueOf(expression)));
           }
         });
-    return write(Action.UPDATE, traits, new Target.Rows(rows.table(), rows.condition(), changes));
+    return write(Action.UPDATE, traits, rows.assigning(values, true).changing(changes));
+  }
+
+  /** Returns the changes by which a column gets a constant after a test of its old value. */
+  private List<Target.Change> transitions(String table, String column, Value value) {
+    return readsOf(interpreter.trace.conditions(), table)
+        .filter(
+            old -> old.equals(new Origin(old.effect(), column)) && !Fields.stateOf(value).isEmpty())
+        .map(old ->
+            new Target.Change(
+                old,
+                interpreter.trace.lineThatDecides(old, call.location()),
+                false,
+                true,
+                value.text()))
+        .toList();
   }
 
   private Stream<Origin> readsOf(Set<Origin> origins, String table) {
@@ -198,7 +198,14 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
     Instance instance = value.instance();
     if (instance == null) {
       readsOf(value.operands(), table)
-          .forEach(old -> changes.add(new Target.Change(old, call.location(), true, false, "")));
+          .forEach(old ->
+              changes.add(
+                  new Target.Change(
+                      old,
+                      interpreter.trace.lineThatDecides(old, call.location()),
+                      true,
+                      false,
+                      "")));
     } else {
       Set<Integer> reads =
           readsOf(
@@ -245,14 +252,16 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
     }
     Target.Rows loaded =
         Tables.isManaged(type)
-            ? new Target.Rows(type.simpleName(), rows.condition(), List.of())
+            ? Target.Rows.of(type.simpleName(), rows.key(), rows.tested())
             : rows;
     Effect read = interpreter.trace.add(Action.READ, traits, call, loaded);
+    Instance row = new Instance(read, "");
+    row.single = type.depth() == 0;
     return type.source() == null
         ? Value.of(type)
             .withText(call.method().startsWith("exists") ? Value.PRESENT : "?")
             .from(interpreter.trace.setOf(new Origin(read.index(), column)))
-        : interpreter.trace.resultOf(read).withType(type).with(new Instance(read, ""));
+        : interpreter.trace.resultOf(read).withType(type).with(row);
   }
 
   /** Saving updates a row if the object, or its key, comes from a read of the same table. */
@@ -260,35 +269,49 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
     Value entity = call.argument(0);
     Instance instance = Objects.requireNonNullElseGet(entity.instance(), Instance::new);
     Value key = instance.fields.get(Tables.keyOf(entity.type()));
-    boolean keyed = key != null && !key.text().equals("null") && !key.terms().hasName(RANDOM);
+    Map<String, Symbol> values = new TreeMap<>();
+    if (instance.read == null) {
+      instance.fields.forEach((name, field) -> values.put(Tables.column(name), field.symbol()));
+    }
+    Target.Rows rows =
+        Target.Rows.of(table).assigning(values, !instance.partial && !values.isEmpty());
     boolean loaded =
         (instance.read != null && instance.read.rows().table().equals(table))
             || (key != null && readsOf(key.origins(), table).findAny().isPresent());
+    // A copy whose key was cleared is a new row.
+    boolean cleared = key != null && key.text().equals("null");
     if (action == Action.SAVE
-        && (loaded
+        && ((loaded && !cleared)
             || instance.stored
             || entity.instance() == null
             || call.method().startsWith("update"))) {
       if (instance.mayBeNew && instance.read != null) {
         interpreter.trace.guardedBy(
-            interpreter.trace.resultOf(instance.read).origins(),
+            interpreter
+                .trace
+                .setOf(instance.read.result())
+                .plus(interpreter.trace.setOf(instance.read.result().absent())),
             () -> write(Action.INSERT, traits, Target.Rows.of(table)));
       }
-      write(
-          Action.UPDATE,
-          traits,
-          new Target.Rows(
-              table, Set.of(), instance.stored ? List.of() : changesIn(entity, table, "")));
+      List<Target.Change> changes =
+          new ArrayList<>(instance.stored ? List.of() : changesIn(entity, table, ""));
+      if (instance.isNew() && changes.isEmpty()) {
+        instance.fields.forEach(
+            (name, field) -> changes.addAll(transitions(table, Tables.column(name), field)));
+      }
+      write(Action.UPDATE, traits, rows.changing(changes));
       return entity;
     }
-    if (keyed
-        || (key == null
-            && Tables.isManaged(entity.type())
-            && !Tables.hasGeneratedKey(entity.type()))) {
+    // Only a key that comes from the request or from a row is the same in a repetition.
+    if (key != null
+        && !key.symbol().random()
+        && (key.sources().hasSources() || !Fields.stateOf(key).isEmpty())) {
       traits.add(Trait.REPEATABLE);
     }
     instance.stored = true;
-    return entity.including(write(Action.INSERT, traits, Target.Rows.of(table)));
+    Value generatedKey = write(Action.INSERT, traits, rows);
+    instance.fields.putIfAbsent(Tables.keyOf(entity.type()), generatedKey);
+    return entity.including(generatedKey);
   }
 
   private Value write(Action action, List<Trait> traits, Target.Rows rows) {

@@ -6,12 +6,15 @@ import dev.synod.core.effect.Vocabulary;
 import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
+import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.Annotation;
 import dev.synod.review.application.syntax.Annotations;
+import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.source.Sources;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
@@ -28,7 +32,8 @@ final class EntryPoints {
   /** The callbacks that run once at the start, and so meet no concurrent request. */
   private static final Pattern START_UP =
       Pattern.compile(
-          "\\w+Runner|InitializingBean|(Application(Ready|Started)|ContextRefreshed)Event");
+          "\\w+Runner|\\w*JavaMigration|InitializingBean"
+              + "|(Application(Ready|Started)|ContextRefreshed)Event");
 
   /** A placeholder with the last part of its key, or a path segment that looks generated. */
   private static final Pattern POSSIBLE_SECRET =
@@ -36,8 +41,11 @@ final class EntryPoints {
           "\\$\\{[^{}:]*?([^{}:._-]+)(:[^{}]*)?}"
               + "|(?<=/)(?=(?>[\\w:=-]*?[a-zA-Z]\\d){3})[\\w:=-]{20,}");
 
+  /** An operation, the methods that it calls, and whether a limit has ended its evaluation. */
+  private record Traced(Operation operation, Set<SourceType.Method> reached, boolean truncated) {}
+
   private final Beans beans;
-  private final Map<EntryPoint, SourceType.Method> unknownCallers = new HashMap<>();
+  private final Set<List<Object>> handedOver = new HashSet<>();
   private final List<Operation> operations = new ArrayList<>();
   private final List<EntryPoint> truncated = new ArrayList<>();
   private final Set<SourceType.Method> called = new HashSet<>();
@@ -51,20 +59,10 @@ final class EntryPoints {
     beans.all.forEach(bean ->
         bean.methods()
             .forEach(method ->
-                declaredEntry(bean, method).ifPresent(entry -> evaluate(entry, bean, method))));
-    boolean hasRoutes = operations.stream().anyMatch(each -> each.is(EntryPoint.Kind.ROUTE));
-    for (SourceType bean : beans.all) {
-      for (SourceType.Method method : bean.methods().toList()) {
-        if (!called.contains(method) && mayHaveUnknownCaller(bean, method, hasRoutes)) {
-          evaluate(entry(EntryPoint.Kind.METHOD, bean, method, ""), bean, method);
-          unknownCallers.put(operations.getLast().entry(), method);
-        }
-      }
-    }
-    operations.removeIf(each ->
-        each.is(EntryPoint.Kind.METHOD)
-            && (each.effects().isEmpty() || called.contains(unknownCallers.get(each.entry()))));
+                declaredEntry(bean, method)
+                    .ifPresent(entry -> keep(evaluate(entry, bean, method)))));
     Set<Location> resumed = resumedAtStart();
+    traceUncalled();
     List<SourceType> unreached =
         beans
             .program
@@ -88,6 +86,50 @@ final class EntryPoints {
         unreached);
   }
 
+  /** Keeps the methods that no entry point calls, unless another such method includes them. */
+  private void traceUncalled() {
+    Set<SourceType.Method> known = new HashSet<>(called);
+    List<Map.Entry<SourceType.Method, Traced>> all = new ArrayList<>();
+    // The beans that nothing injects come first, which saves evaluating their callees alone.
+    for (SourceType bean :
+        beans.all.stream().sorted(Comparator.comparing(beans::isInjected)).toList()) {
+      for (SourceType.Method method :
+          bean.methods()
+              .filter(EntryPoints::isBusinessMethod)
+              .sorted(Comparator.comparing(each -> !each.is(Modifier.PUBLIC)))
+              .toList()) {
+        if (!known.contains(method)) {
+          Traced traced = evaluate(entry(EntryPoint.Kind.METHOD, bean, method, ""), bean, method);
+          known.addAll(traced.reached);
+          all.add(Map.entry(method, traced));
+        }
+      }
+    }
+    for (var each : all) {
+      Traced own = each.getValue();
+      if ((own.truncated || !own.operation.effects().isEmpty())
+          && !called.contains(each.getKey())
+          && all.stream()
+              .noneMatch(other ->
+                  other.getValue().reached.contains(each.getKey())
+                      && !own.reached.contains(other.getKey()))) {
+        list(own);
+      }
+    }
+  }
+
+  private void keep(Traced traced) {
+    called.addAll(traced.reached);
+    list(traced);
+  }
+
+  private void list(Traced traced) {
+    operations.add(traced.operation);
+    if (traced.truncated) {
+      truncated.add(traced.operation.entry());
+    }
+  }
+
   private static boolean isBusinessMethod(SourceType.Method method) {
     return !method.is(Modifier.PRIVATE)
         && !method.is(Modifier.STATIC)
@@ -96,39 +138,20 @@ final class EntryPoints {
             .noneMatch(method.annotations()::has);
   }
 
-  /**
-   * In a service with routes, a method that neither overrides nor listens is probably dead code.
-   */
-  private boolean mayHaveUnknownCaller(
-      SourceType bean, SourceType.Method method, boolean hasRoutes) {
-    boolean ofLibrary =
-        method.annotations().has("Override")
-            && bean.type().methods(method.name()).stream()
-                .allMatch(each -> each.tree().getBody() != null);
-    boolean ofRegistry =
-        bean.type().methods(method.name()).stream()
-            .anyMatch(each ->
-                beans.program.implementationsOf(each.owner().type()).size()
-                    > Interpreter.MOST_IMPLEMENTATIONS);
-    boolean listens =
-        method.annotations().all().stream()
-            .anyMatch(
-                each -> each.name().matches(".*(Listener|Handler|Worker|Activator|Subscribe|Job)"));
-    return isBusinessMethod(method)
-        && (!hasRoutes || ofLibrary || ofRegistry || listens)
-        && !runsAtStart(bean, method);
-  }
-
   private static boolean runsAtStart(SourceType bean, SourceType.Method method) {
     return method.annotations().has("PostConstruct")
+        || method.name().equals("<init>")
+        || (method.annotations().has("Bean") && !isConsumer(method))
         || ((method.annotations().has("Override") || method.annotations().has(Action.PUBLISH))
-            && START_UP
-                .matcher(
-                    bean.tree().getImplementsClause()
-                        + " "
-                        + method.tree().getModifiers()
-                        + method.tree().getParameters())
-                .find());
+            && Stream.of(
+                    bean.type().ancestors().stream()
+                        .filter(any -> method.name().matches("run|migrate|afterPropertiesSet")),
+                    IntStream.range(0, method.arity())
+                        .mapToObj(at -> method.parameterType(at, bean.type())),
+                    method.annotations().all().stream()
+                        .flatMap(each -> each.classes("value", "classes")))
+                .flatMap(types -> types)
+                .anyMatch(type -> START_UP.matcher(type.simpleName()).matches()));
   }
 
   /**
@@ -141,9 +164,14 @@ final class EntryPoints {
           bean.methods()
               .filter(each -> !each.annotations().has(Action.ROUTE) && runsAtStart(bean, each))
               .toList()) {
-        evaluate(entry(EntryPoint.Kind.METHOD, bean, method, ""), bean, method);
-        operations
-            .removeLast()
+        Traced start = evaluate(entry(EntryPoint.Kind.METHOD, bean, method, ""), bean, method);
+        // A factory may only hand a method to a framework, which calls the method later.
+        if (!method.annotations().has("Bean")
+            || START_UP.matcher(method.returnType(bean.type()).simpleName()).matches()) {
+          called.addAll(start.reached);
+        }
+        start
+            .operation
             .all(each -> !each.inputs().isEmpty())
             .forEach(each -> resumed.add(each.location()));
       }
@@ -176,11 +204,7 @@ final class EntryPoints {
                       beans.textOf(each, "topics", "topic", "queues", "destination", "value"))
                   .orElse("")));
     }
-    if (beans.factories.contains(method)
-        && method
-            .returnType(bean.type())
-            .name()
-            .matches("java.util.function.(Consumer|Function)")) {
+    if (beans.factories.contains(method) && isConsumer(method)) {
       return Optional.of(entry(EntryPoint.Kind.LISTENER, bean, method, ""));
     }
     // The interface of such a controller is generated from an OpenAPI document.
@@ -228,7 +252,7 @@ final class EntryPoints {
     return Stream.of("cron", "fixedRate", "fixedDelay")
         .filter(key -> job.attribute(key, key + "String").isPresent())
         .map(key -> key + "=" + beans.textOf(job, key, key + "String"))
-        .map(text -> (text + " " + job.source("timeUnit")).strip())
+        .map(text -> (text + " " + job.value("timeUnit")).strip())
         .findFirst()
         .orElse("");
   }
@@ -244,49 +268,122 @@ final class EntryPoints {
         method.location());
   }
 
-  private void evaluate(EntryPoint entry, SourceType bean, SourceType.Method method) {
+  private static boolean isConsumer(SourceType.Method factory) {
+    return factory
+        .returnType(JavaType.UNKNOWN)
+        .name()
+        .matches("java.util.function.(Consumer|Function)");
+  }
+
+  private Traced evaluate(EntryPoint entry, SourceType bean, SourceType.Method method) {
     Interpreter interpreter = new Interpreter(beans, method.title(), entry.location());
-    if (method
-        .annotations()
-        .find(Action.JOB)
-        .filter(job ->
-            job.call().has(Trait.EXCLUSIVE) && job.owner().resolve(job.name()).source() == null)
-        .isPresent()) {
-      interpreter.trace.add(Action.LOCK, List.of(), entry.name(), entry.location());
-    }
-    try {
-      Value self = Value.of(bean.type());
-      boolean factory = method.annotations().has("Bean");
-      Value result =
-          new Proxies(interpreter)
-              .invoke(
-                  factory
-                      ? beans.injectedCall(self, method)
-                      : new Call(self, "bean", method.name(), List.of(), entry.location()),
-                  method);
-      if (result.callback() != null) {
-        result
-            .callback()
-            .call(
-                result.type().arguments().stream().limit(factory ? 1 : 0).map(Value::of).toList());
+    boolean exclusive =
+        method
+                .annotations()
+                .find(Action.LOCKED)
+                .filter(
+                    lock -> !lock.call().has(Trait.LOCAL) && !beans.disabled.contains(lock.name()))
+                .isPresent()
+            || method
+                .annotations()
+                .find(Action.JOB)
+                .filter(job ->
+                    job.call().has(Trait.EXCLUSIVE)
+                        && job.owner().resolve(job.name()).source() == null)
+                .isPresent();
+    attempt(interpreter, () -> invoke(interpreter, bean, method));
+    used.add(bean);
+    Traced traced = traced(entry, exclusive, interpreter);
+    int kept = interpreter.trace.effects.size();
+    for (Interpreter.Handover each : List.copyOf(interpreter.handovers)) {
+      // A callback for an unknown library is part of a request, but outlasts the start-up.
+      if (each.kind() == EntryPoint.Kind.JOB || runsAtStart(bean, method)) {
+        interpreter.reached.clear();
+        interpreter.restart(
+            new Scope(null, Scope.Kind.BRANCH, method.title(), each.location()), kept);
+        attempt(interpreter, each.task());
+        String name =
+            interpreter.trace.effects.stream()
+                .filter(effect -> !effect.target().equals(Target.NONE))
+                .limit(1)
+                .flatMap(effect -> effect.scope().outward())
+                .filter(scope -> scope.kind() == Scope.Kind.METHOD)
+                .reduce((inner, outer) -> outer)
+                .map(Scope::name)
+                .orElse(method.title());
+        if ((interpreter.trace.effects.size() > kept || interpreter.cuts > 0)
+            && handedOver.add(List.of(name, each.location()))) {
+          keep(
+              traced(
+                  new EntryPoint(
+                      each.kind(), name, entry.type(), entry.method(), "", each.location()),
+                  false,
+                  interpreter));
+        }
       }
-      // Spring waits for a future that the entry point returns.
-      new LibraryEffects(interpreter)
-          .mark(new Call(result, "", "join", List.of(), entry.location()));
+    }
+    return traced;
+  }
+
+  private void invoke(Interpreter interpreter, SourceType bean, SourceType.Method method) {
+    Value self = Value.of(bean.type());
+    boolean factory = method.annotations().has("Bean");
+    List<Value> parameters =
+        method.tree().getParameters().stream()
+            .map(each ->
+                Value.UNKNOWN.withParameters(
+                    interpreter.trace.parameter(each.getName().toString())))
+            .toList();
+    Value result =
+        new Proxies(interpreter)
+            .invoke(
+                factory
+                    ? beans.injectedCall(self, method)
+                    : new Call(self, "bean", method.name(), parameters, method.location()),
+                method);
+    if (result.callback() != null) {
+      result
+          .callback()
+          .call(
+              result.type().arguments().stream()
+                  .limit(factory ? 1 : 0)
+                  .map(
+                      type -> Value.of(type).withParameters(interpreter.trace.parameter("message")))
+                  .toList());
+    }
+    // Spring waits for a future that the entry point returns.
+    new LibraryEffects(interpreter)
+        .mark(new Call(result, "", "join", List.of(), method.location()));
+  }
+
+  private static void attempt(Interpreter interpreter, Runnable evaluation) {
+    try {
+      evaluation.run();
     } catch (RuntimeException | StackOverflowError failure) {
       interpreter.cuts++;
     }
     Sources.requireNotInterrupted();
-    if (interpreter.cuts > 0) {
-      truncated.add(entry);
-    }
-    interpreter.reached.forEach(each -> used.add(each.owner()));
-    used.add(bean);
+  }
 
-    if (entry.kind() == EntryPoint.Kind.METHOD) {
-      interpreter.reached.remove(method);
-    }
-    called.addAll(interpreter.reached);
-    operations.add(new Operation(entry, List.copyOf(interpreter.trace.effects)));
+  private Traced traced(EntryPoint entry, boolean exclusive, Interpreter interpreter) {
+    interpreter.reached.forEach(each -> used.add(each.owner()));
+    Operation.Overlap overlap =
+        switch (entry.kind()) {
+          case ROUTE, LISTENER -> Operation.Overlap.YES;
+          case METHOD -> Operation.Overlap.UNKNOWN;
+          case JOB ->
+              exclusive
+                  ? Operation.Overlap.NO
+                  : beans
+                      .service
+                      .replicas()
+                      .map(each -> each.count() > 1 ? Operation.Overlap.YES : Operation.Overlap.NO)
+                      .orElse(Operation.Overlap.UNKNOWN);
+        };
+
+    return new Traced(
+        new Operation(entry, overlap, List.copyOf(interpreter.trace.effects)),
+        Set.copyOf(interpreter.reached),
+        interpreter.cuts > 0);
   }
 }

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates the expressions of a frame. */
 record Expressions(Interpreter interpreter, Frame frame) {
 
+  private static final Pattern JDK_CLASS = Pattern.compile("java[.a-z]+[A-Z]+");
   private static final Map<String, String> NEGATIONS =
       Map.of(
           "true",
@@ -103,10 +105,9 @@ record Expressions(Interpreter interpreter, Frame frame) {
   }
 
   /** Evaluates an expression statement. Such a call on a library's object changes that object. */
-  void discard(ExpressionTree expression) {
+  Value discard(ExpressionTree expression) {
     if (!(expression instanceof MethodInvocationTree tree)) {
-      evaluate(expression);
-      return;
+      return evaluate(expression);
     }
     Call call = callOf(tree);
     Value result = interpreter.dispatch(call);
@@ -136,6 +137,7 @@ record Expressions(Interpreter interpreter, Frame frame) {
         frame.self.instance().fields.put(call.variable(), changed);
       }
     }
+    return result;
   }
 
   /** Declares the variable of a pattern, and returns the result of the test. */
@@ -176,12 +178,21 @@ record Expressions(Interpreter interpreter, Frame frame) {
 
   private Value applyBinary(BinaryTree binary) {
     Value left = evaluate(binary.getLeftOperand());
-    Value right = evaluate(binary.getRightOperand());
+    boolean conditional =
+        binary.getKind() == Tree.Kind.CONDITIONAL_AND
+            || binary.getKind() == Tree.Kind.CONDITIONAL_OR;
+    Value right =
+        conditional
+            ? interpreter.trace.guardedBy(left.origins(), () -> evaluate(binary.getRightOperand()))
+            : evaluate(binary.getRightOperand());
     Value both = Value.derivedFrom(List.of(left, right));
-    boolean withNothing = right.text().equals("null") || right.text().equals("0");
+    boolean withNothing =
+        left.text().equals("null") || right.text().equals("null") || right.text().equals("0");
+    boolean withOne = right.text().equals("1");
     return switch (binary.getKind()) {
+      case LESS_THAN -> both.withText(withOne ? Value.ABSENT : "?");
       case PLUS, MINUS, MULTIPLY, DIVIDE -> compute(left, right);
-      case EQUAL_TO -> both.withText(withNothing ? Value.ABSENT : "?");
+      case EQUAL_TO, LESS_THAN_EQUAL -> both.withText(withNothing ? Value.ABSENT : "?");
       case NOT_EQUAL_TO, GREATER_THAN -> both.withText(withNothing ? Value.PRESENT : "?");
       case CONDITIONAL_AND, CONDITIONAL_OR ->
           both.withText(left.text().equals(right.text()) ? left.text() : "?");
@@ -209,7 +220,7 @@ record Expressions(Interpreter interpreter, Frame frame) {
           ? new Expressions(interpreter, new Frame(field.owner(), holder, null)).evaluate(lambda)
           : interpreter.fields.read(holder, name, frame.locate(at));
     }
-    if (Fields.isConstant(name)) {
+    if (Fields.isConstant(name) && !JDK_CLASS.matcher(frame.owner.resolve(name).name()).matches()) {
       return Value.UNKNOWN.withText(name).named(name);
     }
     if (Character.isUpperCase(name.charAt(0))) {
@@ -332,7 +343,8 @@ record Expressions(Interpreter interpreter, Frame frame) {
       List<? extends VariableTree> parameters, Tree body, List<Value> arguments) {
     Frame inner = frame.nested();
     Value result = interpreter.run(inner, parameters, body, arguments);
-    return body instanceof BlockTree && inner.result == null
+    // A library may never run a callback, so its exception does not end the caller.
+    return result.isThrown() || (body instanceof BlockTree && inner.result == null)
         ? Value.derivedFrom(List.copyOf(inner.variables.values())).detached()
         : result;
   }
@@ -353,15 +365,17 @@ record Expressions(Interpreter interpreter, Frame frame) {
               if (reference.getMode() == MemberReferenceTree.ReferenceMode.NEW) {
                 return interpreter.construct(target.type(), arguments, at);
               }
-              return interpreter.dispatch(
-                  unbound && !arguments.isEmpty()
-                      ? new Call(
-                          arguments.getFirst().declaredAs(target.type()),
-                          root,
-                          name,
-                          arguments.subList(1, arguments.size()),
-                          at)
-                      : new Call(target, root, name, arguments, at));
+              return interpreter
+                  .dispatch(
+                      unbound && !arguments.isEmpty()
+                          ? new Call(
+                              arguments.getFirst().declaredAs(target.type()),
+                              root,
+                              name,
+                              arguments.subList(1, arguments.size()),
+                              at)
+                          : new Call(target, root, name, arguments, at))
+                  .returned();
             })
         .named(name);
   }

@@ -8,6 +8,7 @@ import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType;
@@ -58,19 +59,48 @@ record Fields(Beans beans, Trace trace) {
     if (field.is(Modifier.STATIC) || instance == null || instance.read == null) {
       Value value = beans.valueOf(field, holder.type());
       if (instance != null || field.is(Modifier.STATIC)) {
-        return value;
+        return instance != null && instance.partial && !field.is(Modifier.STATIC)
+            ? value.withParameters(holder.parameters())
+            : value;
       }
-      Origin only = holder.origins().size() == 1 ? holder.origins().iterator().next() : null;
-      return value.from(
-          only != null && only.field().isEmpty()
-              ? trace.setOf(new Origin(only.effect(), Tables.column(name)))
-              : holder.origins());
+      return ofUnknownObject(holder, name, value);
+    }
+    return ofLoadedObject(holder, instance, field, at);
+  }
+
+  private Value ofUnknownObject(Value holder, String name, Value declared) {
+    if (holder.isConstant() && !holder.text().equals("null")) {
+      // A field of an enum constant, such as its code, stands for the constant.
+      return declared.type().isKnown() && declared.type().source() == null
+          ? declared.withText(holder.text())
+          : declared;
+    }
+    Value value =
+        declared.withParameters(
+            holder.parameters().size() == 1
+                ? trace.parameter(holder.parameters().iterator().next().field() + name)
+                : holder.parameters());
+
+    Origin only = holder.origins().size() == 1 ? holder.origins().iterator().next() : null;
+    return value.from(
+        only != null && only.field().isEmpty()
+            ? trace.setOf(new Origin(only.effect(), Tables.column(name)))
+            : holder.origins());
+  }
+
+  private Value ofLoadedObject(
+      Value holder, Instance instance, SourceType.Field field, Location at) {
+    String name = field.name();
+    Effect read = Objects.requireNonNull(instance.read);
+    if (instance.single && !instance.mayBeNew && !trace.conditions().contains(read.result())) {
+      trace.asserted = trace.asserted.plus(trace.outcomes(trace.resultOf(read), Origin::present));
     }
     Value loaded =
         load(
-                instance.read,
+                read,
                 instance.embeddedIn.isEmpty() ? Tables.column(name) : instance.embeddedIn,
                 field.type(holder.type()),
+                field.annotations().has("OneToMany") || field.annotations().has("OneToOne"),
                 at)
             .named(name);
     Tree type = field.tree().getType();
@@ -83,8 +113,12 @@ record Fields(Beans beans, Trace trace) {
     return loaded;
   }
 
-  /** An association counts as a read of its own, so that each entity has one. */
-  private Value load(Effect read, String column, JavaType type, Location at) {
+  /**
+   * Loads a field. An association counts as a read of its own, so that each entity has one.
+   *
+   * @param owned whether the associated rows belong to no other holder
+   */
+  private Value load(Effect read, String column, JavaType type, boolean owned, Location at) {
     Value value = Value.of(type).from(trace.setOf(new Origin(read.index(), column)));
     if (!Tables.isManaged(type)) {
       return type.source() != null || type.depth() > 0
@@ -97,11 +131,14 @@ record Fields(Beans beans, Trace trace) {
             key ->
                 trace.add(
                     Action.READ,
-                    read.traits(),
+                    List.of(Trait.MANAGED, Trait.LAZY),
                     type.simpleName(),
                     at,
-                    value.origins(),
-                    Target.Rows.of(type.simpleName())));
+                    value.sources(),
+                    Target.Rows.of(
+                        type.simpleName(),
+                        Map.of("", owned ? Symbol.of(Set.of(read.result())) : value.sources()),
+                        Set.of())));
     return value.including(trace.resultOf(association)).with(new Instance(association, ""));
   }
 
@@ -119,12 +156,13 @@ record Fields(Beans beans, Trace trace) {
             : instance.fields.getOrDefault(name, Value.UNKNOWN).origins().stream()
                 .filter(each -> each.field().equals(column))
                 .findFirst();
-    if (old.isPresent() && (field == null || !field.annotations().has("Transient"))) {
+    if (old.isPresent() && (field == null || isColumn(field))) {
       record(
           holder,
+          value,
           new Target.Change(
               old.get(),
-              at,
+              trace.lineThatDecides(old.get(), at),
               value.operands().contains(old.get()),
               // Clearing a flag is a transition only if the flag was set.
               trace
@@ -141,7 +179,14 @@ record Fields(Beans beans, Trace trace) {
             .withText(List.of("true", "false").contains(stored.text()) ? "?" : stored.text()));
   }
 
-  private static String stateOf(Value value) {
+  private static boolean isColumn(SourceType.Field field) {
+    return field.annotations().all().stream()
+        .noneMatch(each ->
+            List.of("Transient", "OneToMany", "ManyToMany").contains(each.name())
+                || each.attribute("mappedBy").isPresent());
+  }
+
+  static String stateOf(Value value) {
     return value.isConstant() && !value.text().equals("null") ? value.text() : "";
   }
 
@@ -154,16 +199,19 @@ record Fields(Beans beans, Trace trace) {
         && list.read != null
         && list.read.has(Trait.MONGODB)
         && !list.embeddedIn.isEmpty()) {
-      trace.activity++;
+
       trace.changes.add(
           new Target.Change(
-              new Origin(list.read.index(), list.embeddedIn), call.location(), true, false, ""));
+              new Origin(list.read.index(), list.embeddedIn),
+              trace.lineThatDecides(list.read.result(), call.location()),
+              true,
+              false,
+              ""));
     }
   }
 
   /** JPA writes a change without a call if the entity was loaded in the same transaction. */
-  private void record(Value holder, Target.Change change) {
-    trace.activity++;
+  private void record(Value holder, Value value, Target.Change change) {
     if (!trace.changes.add(change)) {
       return;
     }
@@ -185,13 +233,16 @@ record Fields(Beans beans, Trace trace) {
           List.of(Trait.MANAGED),
           "update of " + read.rows().table(),
           change.location(),
-          trace.setOf(change.old()),
-          new Target.Rows(read.rows().table(), Set.of(), List.of(change)));
+          Symbol.of(Set.of(change.old())),
+          Target.Rows.of(read.rows().table())
+              .changing(List.of(change))
+              .assigning(Map.of(change.old().field(), value.sources()), false));
     }
   }
 
   /** Assigns the fields that two objects have in common. */
   void copy(Value from, Value to, Location at) {
+    to.escape();
     from.type()
         .fields()
         .forEach((name, field) -> {
@@ -214,6 +265,9 @@ record Fields(Beans beans, Trace trace) {
       for (int at = 0; all.size() == call.arguments().size() && at < all.size(); at++) {
         write(receiver, all.get(at).name(), call.argument(at), call.location());
       }
+      if (!call.arguments().isEmpty() && all.size() != call.arguments().size()) {
+        receiver.escape();
+      }
       return Optional.of(receiver);
     }
     if (!fields.isEmpty()
@@ -225,6 +279,7 @@ record Fields(Beans beans, Trace trace) {
       Instance builder = new Instance(original.read, original.embeddedIn);
       builder.fields.putAll(original.fields);
       builder.building = true;
+      builder.partial = call.method().equals("toBuilder");
       return Optional.of(receiver.with(builder));
     }
     if (fields.isEmpty()) {
@@ -254,6 +309,9 @@ record Fields(Beans beans, Trace trace) {
     if (call.arguments().isEmpty()) {
       Objects.requireNonNull(call.receiver().instance()).building = false;
     } else {
+      if (!call.receiver().type().fields().containsKey(call.method())) {
+        call.receiver().escape();
+      }
       write(call.receiver(), call.method(), call.argument(0), call.location());
     }
     return call.receiver().named(call.method()).including(call.argument(0));

@@ -22,6 +22,8 @@ final class Frame {
   /** The number of {@code return} and {@code continue} statements so far. */
   int exits;
 
+  boolean exitsFromHandler;
+
   Frame(SourceType owner, Value self, @Nullable Frame enclosing) {
     this.owner = owner;
     this.self = self;

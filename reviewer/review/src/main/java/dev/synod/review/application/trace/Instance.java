@@ -22,6 +22,12 @@ final class Instance {
   /** Whether the operation has inserted the entity. */
   boolean stored;
 
+  /** Whether the object may have values that {@link #fields} lacks. */
+  boolean partial;
+
+  /** Whether the read returns one row or null, so that using a field shows that the row exists. */
+  boolean single;
+
   /** Whether the object is still a builder that Lombok generates. */
   boolean building;
 

@@ -5,16 +5,23 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import dev.synod.core.effect.Trait;
 import dev.synod.engines.store.Location;
+import dev.synod.review.application.operation.Effect;
+import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
+import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.Program;
 import dev.synod.review.application.syntax.SourceType;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,27 +31,47 @@ import javax.lang.model.element.Modifier;
 /** Evaluates one entry point. This class decides what each call reaches, and inlines methods. */
 final class Interpreter {
 
-  private static final int MOST_STEPS = 40_000;
-  private static final int MOST_EFFECTS = 500;
+  private static final int MOST_STEPS = 150_000;
+  private static final int MOST_EFFECTS = 3_000;
   private static final int MOST_DEPTH = 40;
 
   /** More implementations suggest a registry, in which a value selects the one to call. */
   static final int MOST_IMPLEMENTATIONS = 6;
 
-  /** A method that takes more steps without an effect is not inlined again in the service. */
-  private static final int MOST_IDLE_STEPS = 150;
+  /** An operation evaluates each call anew for this many steps, and then reuses summaries. */
+  private static final int EXACT_STEPS = 2_000;
 
-  /** A call that takes more steps counts toward the limit of its method. */
-  private static final int LONG_CALL_STEPS = 400;
+  /** Evaluating a shorter method again costs no more than its summary. */
+  private static final int SHORT_METHOD_STEPS = 12;
 
-  /** A method is not inlined again after so many steps. Its earlier callers show its faults. */
-  private static final int MOST_STEPS_PER_METHOD = 8_000;
+  /**
+   * The context in which a summary holds. The same method may change one entity, and not another.
+   */
+  private record Use(
+      Tree method,
+      String receiver,
+      List<Object> arguments,
+      Optional<Scope> transaction,
+      boolean afterLock) {}
+
+  /**
+   * What a method returns, whether it always throws, what it tests, and one write of each kind to
+   * each table. A method with other effects, such as a lock or a remote call, has no summary.
+   */
+  private record Summary(
+      Value result, Origins asserted, int exceptions, Collection<Effect> writes) {}
+
+  /** A callback that a framework calls later. */
+  record Handover(EntryPoint.Kind kind, Location location, Runnable task) {}
 
   final Beans beans;
   final Program program;
   final Trace trace;
   final Fields fields;
   final Set<SourceType.Method> reached = new HashSet<>();
+  final List<Handover> handovers = new ArrayList<>();
+  private final Map<Use, Summary> summaries = new HashMap<>();
+  private final Set<Tree> summarized = new HashSet<>();
   private final Deque<Tree> stack = new ArrayDeque<>();
 
   int steps;
@@ -67,6 +94,39 @@ final class Interpreter {
     return other;
   }
 
+  /** Records the task among the arguments of a call, if there is one. */
+  void handOver(Call call, EntryPoint.Kind kind) {
+    taskOf(call)
+        .ifPresent(
+            task -> handovers.add(new Handover(kind, call.location(), () -> task.call(List.of()))));
+  }
+
+  /** Returns the first argument that a library can run. */
+  Optional<Value.Callback> taskOf(Call call) {
+    for (Value argument : call.arguments()) {
+      Value.Callback callback = argument.callback();
+      if (callback != null) {
+        return Optional.of(callback);
+      }
+      for (String method : List.of("run", "call", "afterCommit")) {
+        if (!argument.type().methods(method).isEmpty()) {
+          return Optional.of(
+              none -> dispatch(new Call(argument, "task", method, List.of(), call.location())));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Begins another operation with a budget of its own, as {@link Trace#restart} does. */
+  void restart(Scope root, int kept) {
+    trace.restart(root, kept);
+    summaries.clear();
+    stack.clear();
+    steps = 0;
+    cuts = 0;
+  }
+
   Value dispatch(Call call) {
     steps++;
     Value receiver = call.receiver();
@@ -87,9 +147,13 @@ final class Interpreter {
             .filter(each -> each.is(Modifier.STATIC) || each.name().equals("<init>"))
             .isEmpty()) {
       List<SourceType> targets =
-          beans.implementationsOf(receiver.type(), declared, call.variable()).stream()
-              .filter(each -> select(each.type(), call).filter(Interpreter::hasBody).isPresent())
-              .toList();
+          beans.targets.computeIfAbsent(
+              List.of(receiver.type(), call.variable(), call.method(), declared),
+              any ->
+                  beans.implementationsOf(receiver.type(), declared, call.variable()).stream()
+                      .filter(each ->
+                          select(each.type(), call).filter(Interpreter::hasBody).isPresent())
+                      .toList());
       if (!targets.isEmpty() && targets.size() <= MOST_IMPLEMENTATIONS) {
         return either(targets, each -> dispatch(call.on(receiver.withType(each.type()))));
       }
@@ -107,6 +171,15 @@ final class Interpreter {
     return new Proxies(this).invoke(call, declared.get());
   }
 
+  private static boolean hasCallback(List<Value> arguments) {
+    for (Value each : arguments) {
+      if (each.callback() != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean hasBody(SourceType.Method method) {
     return method.tree().getBody() != null;
   }
@@ -115,19 +188,23 @@ final class Interpreter {
   private Optional<SourceType.Method> select(JavaType type, Call call) {
     SourceType.Method best = null;
     int bestFit = Integer.MIN_VALUE;
-    for (SourceType.Method each : type.methods(call.method())) {
+    List<SourceType.Method> named = type.methods(call.method());
+    for (SourceType.Method each : named) {
       boolean variadic =
           each.arity() > 0
               && each.tree().getParameters().getLast().getType() instanceof ArrayTypeTree;
       if (each.arity() != call.arguments().size() && !variadic) {
         continue;
       }
-      boolean running = hasBody(each) && stack.contains(each.tree().getBody());
+      boolean running =
+          (named.size() > 1 || call.variable().equals("super"))
+              && hasBody(each)
+              && stack.contains(each.tree().getBody());
       if (running && call.variable().equals("super")) {
         continue;
       }
       int fit = running || each.arity() != call.arguments().size() ? -1 : 0;
-      for (int at = 0; at < each.arity() && type.methods(call.method()).size() > 1; at++) {
+      for (int at = 0; at < each.arity() && named.size() > 1; at++) {
         JavaType parameter = each.parameterType(at, type);
         JavaType argument = call.argument(at).type();
         if (argument.isKnown() && parameter.isKnown()) {
@@ -181,27 +258,18 @@ final class Interpreter {
       return new LibraryEffects(this).implement(call, method).declaredAs(result);
     }
     reached.add(method);
-    boolean runsCallback = call.arguments().stream().anyMatch(each -> each.callback() != null);
-    Value inputs = call.inputs();
-    // The same method may change a loaded entity, and do nothing to a new one.
-    List<Object> use = List.of(method, call.receiver().type().name(), inputs.origins().isEmpty());
-    Value idle = beans.idleResults.get(use);
-    if (!runsCallback && idle != null) {
-      return idle.including(inputs)
-          .with(
-              result.source() == null
-                  ? null
-                  : Objects.requireNonNullElseGet(
-                      method.arity() == 1 && !Tables.isManaged(result)
-                          ? call.argument(0).instance()
-                          : null,
-                      Instance::new));
+    boolean runsCallback = hasCallback(call.arguments());
+    Summary known =
+        runsCallback || steps < EXACT_STEPS || !summarized.contains(method.tree())
+            ? null
+            : summaries.get(useOf(call, method));
+    if (known != null) {
+      return apply(known, call);
     }
-    if (!runsCallback && beans.stepsByMethod.getOrDefault(method, 0) > MOST_STEPS_PER_METHOD) {
-      cuts++;
-      return inputs.withType(result);
-    }
+    Origins asserted = trace.asserted;
+    int exceptions = trace.exceptions;
     int firstStep = steps;
+    int firstEffect = trace.effects.size();
     int work = trace.activity + cuts;
     Frame frame = new Frame(method.owner(), call.receiver(), null);
     Supplier<Value> body =
@@ -211,17 +279,85 @@ final class Interpreter {
             trace.open(Scope.Kind.METHOD, method.title(), call.location()),
             () ->
                 method.is(Modifier.SYNCHRONIZED)
-                    ? trace.underLock(List.of(Trait.LOCAL), "synchronized", method.location(), body)
+                    ? trace.underLock(
+                        List.of(Trait.LOCAL),
+                        "synchronized",
+                        method.location(),
+                        Symbol.UNKNOWN,
+                        body)
                     : body.get());
-    if (steps - firstStep > MOST_IDLE_STEPS && !runsCallback) {
-      beans.stepsByMethod.merge(
-          method, steps - firstStep > LONG_CALL_STEPS ? steps - firstStep : 0, Integer::sum);
-      if (trace.activity + cuts == work) {
-        beans.idleResults.put(
-            use, value.detached().withText(value.text() + " ?").declaredAs(result));
-      }
+    value =
+        (value.isThrown() && mayBeOverridden(call, method) ? value.returned() : value)
+            .declaredAs(result);
+    if (steps - firstStep > SHORT_METHOD_STEPS && !runsCallback && trace.activity + cuts == work) {
+      summarized.add(method.tree());
+      summaries.put(
+          useOf(call, method),
+          new Summary(
+              value,
+              trace.asserted.minus(asserted),
+              trace.exceptions - exceptions,
+              trace.writesSince(firstEffect)));
     }
-    return value.declaredAs(result);
+    return value;
+  }
+
+  /**
+   * Returns what can give a method other effects: the table of a loaded argument, a flag, or the
+   * parameter of the entry point that selects a row.
+   */
+  private Object kindOf(Value argument) {
+    Effect read = argument.instance() == null ? null : argument.instance().read;
+    return read != null
+        ? read.rows().table()
+        : List.of("true", "false").contains(argument.text())
+            ? argument.text()
+            : trace.hasLocked && argument.instance() == null && argument.parameters().size() == 1
+                ? argument.parameters().iterator().next()
+                : "";
+  }
+
+  private Use useOf(Call call, SourceType.Method method) {
+    List<Object> kinds = new ArrayList<>();
+    kinds.add(kindOf(call.receiver()));
+    call.arguments().forEach(each -> kinds.add(kindOf(each)));
+    return new Use(
+        method.tree(),
+        call.receiver().type().name(),
+        kinds,
+        trace.scope.transaction(),
+        trace.hasLocked);
+  }
+
+  private Value apply(Summary summary, Call call) {
+    trace.asserted = trace.asserted.plus(summary.asserted);
+    trace.exceptions += summary.exceptions;
+    // The first evaluation shows whether the method guards its writes against a repetition.
+    summary.writes.forEach(each ->
+        trace.add(
+            each.action(),
+            each.with(List.of(Trait.REPEATABLE)).traits(),
+            each.name(),
+            call.location(),
+            call.inputs().sources(),
+            Target.Rows.of(each.rows().table())));
+    call.arguments().forEach(Value::escape);
+    call.receiver().escape();
+    Value result = summary.result;
+    if (result.instance() != null && result.instance().read == null) {
+      result = result.with(new Instance());
+      result.escape();
+    }
+    return result
+        .including(call.inputs())
+        .withText(result.isConstant() ? result.text() + " ?" : result.text());
+  }
+
+  private boolean mayBeOverridden(Call call, SourceType.Method method) {
+    return !method.is(Modifier.PRIVATE)
+        && !method.is(Modifier.STATIC)
+        && (!beans.all.contains(call.receiver().type().source())
+            || program.implementationsOf(call.receiver().type()).size() > 1);
   }
 
   /** Evaluates a body, unless the body is recursive or a limit is reached. */
@@ -231,9 +367,8 @@ final class Interpreter {
         steps > MOST_STEPS || trace.effects.size() > MOST_EFFECTS || stack.size() > MOST_DEPTH;
     cuts += exhausted ? 1 : 0;
     // A method that runs a callback, such as an aspect, is often nested without being recursive.
-    if (exhausted
-        || Collections.frequency(stack, body)
-            > (arguments.stream().anyMatch(each -> each.callback() != null) ? 2 : 0)) {
+    if (exhausted || Collections.frequency(stack, body) > (hasCallback(arguments) ? 2 : 0)) {
+      arguments.forEach(Value::escape);
       return Value.derivedFrom(arguments);
     }
     for (int at = 0; at < parameters.size(); at++) {

@@ -6,12 +6,15 @@ import dev.synod.core.effect.LibraryCall;
 import dev.synod.core.effect.Trait;
 import dev.synod.core.effect.Vocabulary;
 import dev.synod.review.application.operation.Effect;
+import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -27,6 +30,21 @@ record LibraryEffects(Interpreter interpreter) {
       Pattern.compile("format(ted)?|append|concat|toString|name|valueOf|new|trim|strip(Indent)?");
   private static final Pattern WRAPPING =
       Pattern.compile("of(Nullable)?|asList|singleton(List)?|just|copyOf|completedFuture|ok");
+
+  private static final List<String> OF_OBJECT =
+      List.of("getClass", "toString", "equals", "hashCode");
+  private static final Map<String, String> PRESENCE =
+      Map.of(
+          "isNull",
+          Value.ABSENT,
+          "isEmpty",
+          Value.ABSENT,
+          "nonNull",
+          Value.PRESENT,
+          "isNotNull",
+          Value.PRESENT,
+          "isNotEmpty",
+          Value.PRESENT);
 
   Value apply(Call call) {
     Optional<JavaType> base = unknownSuperclass(call);
@@ -65,7 +83,9 @@ record LibraryEffects(Interpreter interpreter) {
 
   private boolean isCollaborator(Call call) {
     JavaType type = call.receiver().type();
-    return type.source() == null && interpreter.beans.collaborators.contains(type.name());
+    return (type.source() == null
+            || (type.source().isInterface() && !OF_OBJECT.contains(call.method())))
+        && interpreter.beans.collaborators.contains(type.name());
   }
 
   /** Evaluates an abstract method that a library implements: a repository, a client or a mapper. */
@@ -108,10 +128,7 @@ record LibraryEffects(Interpreter interpreter) {
   private Value implementByConvention(Call call, SourceType.Method method) {
     JavaType type = call.receiver().type();
     // A repository interface of Spring Data may implement the application's own interface.
-    Optional<SourceType> repository =
-        interpreter.beans.repositories.stream()
-            .filter(each -> each.type().isSubtypeOf(type) && !each.equals(type.source()))
-            .findFirst();
+    Optional<SourceType> repository = interpreter.beans.repositoryFor(type);
     if (repository.isPresent()) {
       return interpreter.dispatch(call.on(Value.of(repository.get().type())));
     }
@@ -124,6 +141,18 @@ record LibraryEffects(Interpreter interpreter) {
           .orElseGet(() -> new RemoteCalls(interpreter).callUnknown(call));
     }
     if (!type.annotations().has("Mapper")) {
+      Optional<LibraryCall> access =
+          interpreter
+              .program
+              .libraryCall(JavaType.named("~Repository"), call.method())
+              .filter(any ->
+                  interpreter.beans.collaborators.contains(type.name())
+                      && interpreter.program.implementationsOf(type).isEmpty()
+                      && new DataAccess(interpreter, call, method).entity().isPresent());
+      if (access.isPresent()) {
+        return apply(
+            call, new LibraryCall(access.get().action(), List.of(Trait.ASSUMED), ""), method);
+      }
       boolean ofConstant =
           type.source() != null && type.source().tree().getKind() == Tree.Kind.ENUM;
       return (ofConstant || interpreter.beans.collaborators.contains(type.name()))
@@ -144,8 +173,11 @@ record LibraryEffects(Interpreter interpreter) {
         return call.argument(at);
       }
     }
-    return call.inputs()
-        .with(Objects.requireNonNullElseGet(call.argument(0).instance(), Instance::new));
+    Value result =
+        call.inputs()
+            .with(Objects.requireNonNullElseGet(call.argument(0).instance(), Instance::new));
+    result.escape();
+    return result;
   }
 
   private Value apply(Call call, LibraryCall row, SourceType.@Nullable Method declaration) {
@@ -158,13 +190,7 @@ record LibraryEffects(Interpreter interpreter) {
       case SEND, MAIL, CALL -> new RemoteCalls(interpreter).call(call, row);
       case LOCK, UNLOCK, ACKNOWLEDGE, REJECT, DURABLE, BEGIN, COMMIT ->
           trace.resultOf(trace.add(row.action(), row.traits(), call, Target.NONE));
-      case TRANSACTION, LOCKED, ONCE, ASYNC, RETRY ->
-          trace.surround(
-              row,
-              String.join(" ", call.receiver().terms().names().toList()),
-              trace.scope.name(),
-              call.location(),
-              () -> runTask(call));
+      case TRANSACTION, LOCKED, ONCE, ASYNC, RETRY, JOB -> surround(call, row);
       case IN_TRANSACTION ->
           Value.UNKNOWN.withText(String.valueOf(trace.scope.transaction().isPresent()));
       case PROCEED ->
@@ -185,7 +211,12 @@ record LibraryEffects(Interpreter interpreter) {
         yield call.argument(0);
       }
       case VERB -> chain(call, row).named(call.method().toUpperCase(Locale.ROOT));
-      case CLIENT -> createClient(call, row);
+      // The URL of a resource on the class path has no server.
+      case CLIENT ->
+          call.method().equals("openConnection")
+                  && call.receiver().terms().names().anyMatch("getResource"::equals)
+              ? Value.of(JavaType.named("java.net.JarURLConnection"))
+              : createClient(call, row);
       default -> chain(call, row);
     };
   }
@@ -208,6 +239,15 @@ record LibraryEffects(Interpreter interpreter) {
 
   /** Returns the next step of a fluent API, which keeps the statement and the entity's type. */
   private Value chain(Call call, LibraryCall row) {
+    if (row.has(Trait.CLOCK)) {
+      return derive(call).with(new Terms.Varying(Symbol.Variation.CLOCK));
+    }
+    if (row.has(Trait.RANDOM)) {
+      Value random = derive(call).with(new Terms.Varying(Symbol.Variation.RANDOM));
+      return interpreter.trace.scope.isWithin(Scope.Kind.RETRY)
+          ? random.with(new Terms.NewInEachAttempt())
+          : random;
+    }
     if (row.result().isEmpty()) {
       return derive(call);
     }
@@ -232,37 +272,44 @@ record LibraryEffects(Interpreter interpreter) {
         + String.join(" ", names.reversed());
   }
 
-  private Value runTask(Call call) {
+  private Value surround(Call call, LibraryCall row) {
     // A task with a trigger is a recurring job, and no part of the operation that registers it.
-    if (call.argument(1).type().name().endsWith("Trigger")) {
+    if (row.action() == Action.JOB || call.argument(1).type().name().endsWith("Trigger")) {
+      interpreter.handOver(call, EntryPoint.Kind.JOB);
       return Value.UNKNOWN;
     }
-    for (Value argument : call.arguments()) {
-      if (argument.callback() != null) {
-        return argument.callback().call(List.of());
-      }
-      for (String method : List.of("run", "call", "afterCommit")) {
-        if (!argument.type().methods(method).isEmpty()) {
-          return interpreter.dispatch(
-              new Call(argument, "task", method, List.of(), call.location()));
-        }
-      }
-    }
-    return Value.UNKNOWN;
+    return interpreter.trace.surround(
+        row,
+        call.receiver().terms().names().toList(),
+        interpreter.trace.scope.name(),
+        call,
+        () -> runTask(call));
+  }
+
+  private Value runTask(Call call) {
+    return interpreter
+        .taskOf(call)
+        .map(task -> task.call(List.of()))
+        .orElse(Value.UNKNOWN)
+        .returned();
   }
 
   /**
    * Evaluates a call without an effect. Its callbacks run, and its result derives from its inputs.
    */
   private Value derive(Call call) {
+    new RemoteCalls(interpreter).configure(call);
+    call.receiver().escape();
+    call.arguments().forEach(Value::escape);
     mark(call);
     // The argument of connectTimeout must not pass for a read timeout by its name.
     Value result =
         CONNECT_TIMEOUT.matcher(call.method()).find()
             ? Value.UNKNOWN.including(call.receiver())
             : call.inputs();
-    if (call.method().equals("randomUUID") && interpreter.trace.scope.isWithin(Scope.Kind.RETRY)) {
-      return result.with(new Terms.NewInEachAttempt());
+    result = Conditions.withCriterion(call, result);
+    if (call.arguments().size() == 1 && PRESENCE.containsKey(call.method())) {
+      return result.withText(PRESENCE.get(call.method()));
     }
     for (Value argument : call.arguments()) {
       if (argument.callback() != null) {

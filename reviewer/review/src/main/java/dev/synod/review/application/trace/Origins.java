@@ -22,10 +22,13 @@ final class Origins extends AbstractSet<Origin> {
     private final List<Origin> origins = new ArrayList<>();
     private final Map<Origin, Integer> positions = new HashMap<>();
 
+    private BigInteger whole = BigInteger.ZERO;
+
     Origins setOf(Origin origin) {
       int position = positions.computeIfAbsent(origin, unused -> origins.size());
       if (position == origins.size()) {
         origins.add(origin);
+        whole = origin.field().isEmpty() ? whole.setBit(position) : whole;
       }
       return new Origins(this, BigInteger.ZERO.setBit(position));
     }
@@ -46,7 +49,19 @@ final class Origins extends AbstractSet<Origin> {
     return isEmpty() ? other : new Origins(numbering, bits.or(other.bits));
   }
 
+  Origins wholeResults() {
+    return new Origins(numbering, bits.and(numbering.whole));
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return bits.signum() == 0;
+  }
+
   Origins minus(Origins other) {
+    if (other.isEmpty()) {
+      return this;
+    }
     return new Origins(numbering, bits.andNot(other.bits));
   }
 
@@ -64,9 +79,10 @@ final class Origins extends AbstractSet<Origin> {
   @Override
   public Iterator<Origin> iterator() {
     List<Origin> members = new ArrayList<>();
-    for (int at = bits.getLowestSetBit(); at >= 0 && at < bits.bitLength(); at++) {
-      if (bits.testBit(at)) {
-        members.add(numbering.origins.get(at));
+    byte[] bytes = bits.toByteArray();
+    for (int at = 0; at < bytes.length; at++) {
+      for (int rest = bytes[bytes.length - 1 - at] & 0xff; rest != 0; rest &= rest - 1) {
+        members.add(numbering.origins.get(8 * at + Integer.numberOfTrailingZeros(rest)));
       }
     }
     return members.iterator();

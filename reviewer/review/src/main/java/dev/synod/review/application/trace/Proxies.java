@@ -3,6 +3,7 @@ package dev.synod.review.application.trace;
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
 import dev.synod.core.effect.Vocabulary;
+import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Scope;
 import dev.synod.review.application.operation.Target;
@@ -52,32 +53,41 @@ record Proxies(Interpreter interpreter) {
         method.inheritedAnnotations().plus(method.owner().type().annotations());
     // From the inside out. An aspect without an order runs inside the transaction.
     body = advise(annotations, false, method, body);
-    body = surround(annotations, Action.TRANSACTION, method, body);
+    body = surround(annotations, Action.TRANSACTION, method, call.location(), body);
+    if (interpreter.beans.transactional.select(call.receiver().type(), method.name())
+        && !annotations.has(Action.TRANSACTION)) {
+      Supplier<Value> inner = body;
+      body = () -> trace.inTransaction(List.of(), method.title(), call.location(), inner);
+    }
     body = advise(annotations, true, method, body);
     for (Action action : List.of(Action.LOCKED, Action.ONCE, Action.RETRY, Action.ASYNC)) {
-      body = surround(annotations, action, method, body);
+      body = surround(annotations, action, method, call.location(), body);
     }
     return body.get();
   }
 
   private Supplier<Value> surround(
-      Annotations annotations, Action action, SourceType.Method method, Supplier<Value> body) {
+      Annotations annotations,
+      Action action,
+      SourceType.Method method,
+      Location at,
+      Supplier<Value> body) {
     Annotation by = annotations.find(action).orElse(null);
     if (by == null
         || interpreter.beans.disabled.contains(by.name())
         || (action == Action.RETRY
             && !AMBIGUOUS_FAILURE
-                .matcher(by.source("retryFor", "value", "include", "includes"))
+                .matcher(String.join(" ", by.values("retryFor", "value", "include", "includes")))
                 .find())) {
       return body;
     }
-    return () ->
-        interpreter.trace.surround(
-            by.call(),
-            by.tree().getArguments().toString(),
-            method.title(),
-            method.location(),
-            body);
+    List<String> settings =
+        List.of(
+            by.value("propagation", "value"),
+            by.value("isolation"),
+            by.value("readOnly").equals("true") ? Scope.Flag.READ_ONLY.name() : "");
+    Call withoutKey = new Call(Value.UNKNOWN, "", method.name(), List.of(), at);
+    return () -> interpreter.trace.surround(by.call(), settings, method.title(), withoutKey, body);
   }
 
   private Supplier<Value> advise(
@@ -108,9 +118,9 @@ record Proxies(Interpreter interpreter) {
         aspect
             .annotations()
             .find("Order")
-            .map(each -> each.source("value"))
+            .map(each -> each.value("value"))
             .orElse(aspect.methods("getOrder").isEmpty() ? "" : "0");
-    Matcher offset = OFFSET.matcher(order.replace(" ", ""));
+    Matcher offset = OFFSET.matcher(order);
     long base =
         order.isEmpty() || order.matches(".*(LOWEST|MAX_VALUE).*")
             ? Integer.MAX_VALUE
@@ -168,9 +178,11 @@ record Proxies(Interpreter interpreter) {
 
   /** A hand-written lock counts as one effect, whichever store or service it uses. */
   private Value inlineOrLock(Call call, SourceType.Method method) {
+    if (call.receiver().instance() != null) {
+      return interpreter.inline(call, method);
+    }
     boolean locks = LOCKING.matcher(method.name()).matches();
     if (!(locks || UNLOCKING.matcher(method.name()).matches())
-        || call.receiver().instance() != null
         || call.arguments().stream().anyMatch(each -> each.callback() != null)
         || !Vocabulary.LOCK.occursIn(method.title())) {
       return interpreter.inline(call, method);
@@ -202,9 +214,7 @@ record Proxies(Interpreter interpreter) {
   private static Stream<JavaType> eventsOf(SourceType.Method listener) {
     return listener.arity() == 1
         ? Stream.of(listener.parameterType(0, JavaType.UNKNOWN))
-        : listener.annotations().all().stream()
-            .flatMap(each -> Stream.of(each.source("value", "classes").split("\\.class|[{}, ]")))
-            .map(listener.owner()::resolve);
+        : listener.annotations().all().stream().flatMap(each -> each.classes("value", "classes"));
   }
 
   /** Calls the listeners of an application event. */
@@ -225,7 +235,7 @@ record Proxies(Interpreter interpreter) {
           listener
               .annotations()
               .find(Action.AFTER_COMMIT)
-              .filter(each -> !each.source("phase").contains("BEFORE_COMMIT"));
+              .filter(each -> !each.value("phase").contains("BEFORE_COMMIT"));
       // Spring Modulith stores the events of all transactional listeners.
       if (listener.annotations().has(Action.DURABLE)
           || (deferred.isPresent()
@@ -235,12 +245,12 @@ record Proxies(Interpreter interpreter) {
         interpreter.trace.add(Action.DURABLE, List.of(), publication, Target.NONE);
       } else if (deferred.isEmpty()) {
         invoke(call, listener);
-      } else if (deferred.get().source("phase").contains("ROLLBACK")) {
+      } else if (deferred.get().value("phase").contains("ROLLBACK")) {
         interpreter.trace.within(
             interpreter.trace.open(Scope.Kind.CATCH), () -> invoke(call, listener));
       } else if (!interpreter.trace.deferUntilCommit(
               listener.title(), listener.location(), () -> invoke(call, listener))
-          && deferred.get().source("fallbackExecution").equals("true")) {
+          && deferred.get().value("fallbackExecution").equals("true")) {
         invoke(call, listener);
       }
     }

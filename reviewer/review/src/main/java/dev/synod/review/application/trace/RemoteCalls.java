@@ -5,6 +5,7 @@ import dev.synod.core.effect.LibraryCall;
 import dev.synod.core.effect.Trait;
 import dev.synod.core.effect.Vocabulary;
 import dev.synod.review.application.operation.Effect;
+import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Scope;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.syntax.Annotation;
@@ -50,13 +51,26 @@ record RemoteCalls(Interpreter interpreter) {
             terms.literals().toList(),
             creationOf(call.receiver().terms()));
     List<Trait> traits = new ArrayList<>(row.traits());
-    if (Stream.concat(terms.names(), terms.literals()).anyMatch(TIMEOUT.asPredicate())) {
+    if (Stream.concat(terms.names(), terms.literals()).anyMatch(TIMEOUT.asPredicate())
+        || interpreter.trace.timed.contains(target.creation())) {
       traits.add(Trait.TIMED);
     }
     if (call.receiver().terms().hasName(RETRYING)) {
       traits.add(Trait.RETRIED);
     }
     return add(row.action(), traits, call, target, terms);
+  }
+
+  /**
+   * Records a timeout that a setter gives to a client, because the caller may use another variable.
+   */
+  void configure(Call call) {
+    if (call.method().startsWith("set") && TIMEOUT.matcher(call.method()).find()) {
+      call.receiver()
+          .terms()
+          .all(Terms.Client.class)
+          .forEach(each -> interpreter.trace.timed.add(each.creation()));
+    }
   }
 
   /** A client that has a part from outside the source may get its timeout from that part. */
@@ -102,8 +116,10 @@ record RemoteCalls(Interpreter interpreter) {
       }
     }
     Value inputs = call.inputs();
-    for (String word : method.tree().getParameters().toString().split("[^\\w-]+", -1)) {
-      inputs = inputs.named(word);
+    for (int at = 0; at < method.arity(); at++) {
+      for (String name : method.parameterNames(at)) {
+        inputs = inputs.named(name);
+      }
     }
     return add(
         Action.CALL,
@@ -118,7 +134,7 @@ record RemoteCalls(Interpreter interpreter) {
     Matcher verb =
         VERB.matcher(
             mapping.name()
-                + mapping.source(mapping.name().equals("RequestLine") ? "value" : "method"));
+                + mapping.value(mapping.name().equals("RequestLine") ? "value" : "method"));
     return verb.find() ? verb.group().toUpperCase(Locale.ROOT) : "";
   }
 
@@ -126,6 +142,7 @@ record RemoteCalls(Interpreter interpreter) {
   Value callUnknown(Call call) {
     String type = call.receiver().type().name().replaceFirst("^(\\p{Ll}\\w*\\.)*", "");
     Target.Remote target = new Target.Remote(type, "", List.of(), null);
+    interpreter.handOver(call, EntryPoint.Kind.METHOD);
     Effect unknown = interpreter.trace.add(Action.UNKNOWN, List.of(), call, target);
     if (call.receiver().type().source() == null
         && !Vocabulary.BOOKKEEPING.occursIn(type)

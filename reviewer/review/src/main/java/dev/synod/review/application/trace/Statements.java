@@ -22,11 +22,13 @@ import com.sun.source.tree.SynchronizedTree;
 import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TryTree;
+import com.sun.source.tree.UnionTypeTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.tree.WhileLoopTree;
 import com.sun.source.tree.YieldTree;
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +53,7 @@ final class Statements {
       Pattern.compile("\\b((Runtime|DataAccess)?Exception|Throwable)\\b");
 
   private static final Pattern CONFLICT =
-      Pattern.compile("DataIntegrity|DuplicateKey|OptimisticLock");
+      Pattern.compile("ConstraintViolation|DataIntegrity|DuplicateKey|OptimisticLock");
 
   private final Interpreter interpreter;
   private final Trace trace;
@@ -72,8 +74,11 @@ final class Statements {
     if (body instanceof ExpressionTree expression) {
       return expressions.evaluate(expression);
     }
-    trace.within(trace.scope, () -> execute(body));
+    End end = trace.within(trace.scope, () -> execute(body));
     trace.guards = guardsOfCaller;
+    if (end == End.THROW && frame.exits == 0 && !frame.exitsFromHandler) {
+      return Value.UNKNOWN.withText(Value.THROWN);
+    }
     return Objects.requireNonNullElse(frame.result, Value.UNKNOWN);
   }
 
@@ -82,10 +87,8 @@ final class Statements {
       case BlockTree block -> executeAll(block.getStatements());
       case VariableTree variable ->
           declare(variable, expressions.evaluate(variable.getInitializer()));
-      case ExpressionStatementTree simple -> {
-        expressions.discard(simple.getExpression());
-        yield End.NORMAL;
-      }
+      case ExpressionStatementTree simple ->
+          expressions.discard(simple.getExpression()).isThrown() ? End.THROW : End.NORMAL;
       case ReturnTree exit -> leave(exit.getExpression());
       case YieldTree exit -> leave(exit.getValue());
       case ExpressionTree armOfSwitch -> leave(armOfSwitch);
@@ -114,6 +117,7 @@ final class Statements {
               List.of(Trait.LOCAL),
               "synchronized",
               frame.locate(block),
+              expressions.evaluate(block.getExpression()).sources(),
               () -> execute(block.getBlock()));
       case ClassTree local -> skip(local);
       case LabeledStatementTree labeled -> execute(labeled.getStatement());
@@ -140,19 +144,22 @@ final class Statements {
   private End declare(VariableTree variable, Value value) {
     frame.variables.put(
         variable.getName().toString(), value.declaredAs(frame.resolve(variable.getType())));
-    return End.NORMAL;
+    return value.isThrown() ? End.THROW : End.NORMAL;
   }
 
   /** A constant result, such as false, tells the caller about the conditions that led to it. */
   private End leave(@Nullable ExpressionTree expression) {
-    frame.exits++;
     if (expression != null) {
       Value value = expressions.evaluate(expression);
+      if (value.isThrown()) {
+        return End.THROW;
+      }
       if (value.isConstant()) {
-        value = value.from(trace.guards.minus(guardsOfCaller));
+        value = value.from(trace.withoutOutcomes(trace.guards.minus(guardsOfCaller)));
       }
       frame.result = frame.result == null ? value : frame.result.or(value);
     }
+    frame.exits++;
     return End.RETURN;
   }
 
@@ -173,23 +180,26 @@ final class Statements {
 
   /** Marks the code that runs only if a row exists, which rules out a check for its absence. */
   private End chooseByPresence(Value condition, Supplier<End> present, Supplier<End> absent) {
-    Origins found =
-        condition.origins().stream()
-            .filter(each -> each.field().isEmpty() || condition.origins().size() == 1)
-            .map(each -> trace.setOf(each.present()))
-            .reduce(Origins.NONE, Origins::plus);
+    Origins found = trace.outcomes(condition, Origin::present);
+    Origins missing = trace.outcomes(condition, Origin::absent);
+    List<End> ofPresent = new ArrayList<>();
     Supplier<End> ifPresent =
         () -> {
           Origins asserted = trace.asserted;
           trace.guards = trace.guards.plus(found);
           End end = present.get();
+          ofPresent.add(end);
           trace.guards = trace.guards.minus(found);
           trace.asserted = trace.asserted.minus(found).plus(asserted);
           return end;
         };
     Supplier<End> ifAbsent =
         () -> {
+          trace.guards = ofPresent.contains(End.THROW) ? trace.guards : trace.guards.plus(missing);
           End end = absent.get();
+          trace.asserted = trace.asserted.minus(missing);
+          trace.guards =
+              ofPresent.contains(End.RETURN) ? trace.guards : trace.guards.minus(missing);
           trace.asserted = end == End.THROW ? trace.asserted.plus(found) : trace.asserted;
           trace.guards = end == End.RETURN ? trace.guards.plus(found) : trace.guards;
           return end;
@@ -267,7 +277,15 @@ final class Statements {
     List<End> ends =
         new ArrayList<>(List.of(trace.within(block, () -> execute(attempt.getBlock()))));
     // Closing an executor waits for its tasks.
-    if (attempt.getResources().toString().contains("Executor")) {
+    if (attempt.getResources().stream()
+        .anyMatch(each ->
+            each instanceof VariableTree variable
+                && frame
+                    .variables
+                    .getOrDefault(variable.getName().toString(), Value.UNKNOWN)
+                    .type()
+                    .simpleName()
+                    .contains("Executor"))) {
       trace.effects.replaceAll(each ->
           each.is(Action.ASYNC) && each.scope().isWithin(block)
               ? each.with(List.of(Trait.AWAITED))
@@ -293,12 +311,21 @@ final class Statements {
       if (inner.result != null) {
         frame.result = frame.result == null ? inner.result : inner.result.or(frame.result);
       }
-      if (ends.getLast() == End.THROW) {
+      frame.exitsFromHandler |= inner.exits > 0;
+      boolean rethrows = ends.getLast() == End.THROW && inner.exits == 0;
+      if (rethrows) {
         scope.set(Scope.Flag.THROWS);
       }
-      if (ends.getLast() != End.THROW
-          && CONFLICT.matcher(handler.getParameter().getType().toString()).find()) {
-        block.set(Scope.Flag.RECOVERS_FROM_CONFLICT);
+      if (catches(handler, CONFLICT)) {
+        block.set(Scope.Flag.CATCHES_CONFLICT);
+        if (!rethrows) {
+          block.set(Scope.Flag.RECOVERS_FROM_CONFLICT);
+        }
+      }
+      if (!rethrows
+          && trace.effects.stream().skip(effects).anyMatch(each -> each.is(Action.READ))
+          && catches(handler, ANY_FAILURE)) {
+        block.set(Scope.Flag.CATCHES_CONFLICT);
       }
       handled |=
           trace.exceptions > exceptions
@@ -306,10 +333,16 @@ final class Statements {
               || trace.effects.stream()
                   .skip(effects)
                   .anyMatch(each -> !each.is(Action.ACKNOWLEDGE));
-      if (!handled && ANY_FAILURE.matcher(handler.getParameter().getType().toString()).find()) {
+      if (!handled && catches(handler, ANY_FAILURE)) {
         block.set(Scope.Flag.SWALLOWS);
       }
     }
     return ends;
+  }
+
+  private boolean catches(CatchTree handler, Pattern names) {
+    Tree type = handler.getParameter().getType();
+    return (type instanceof UnionTypeTree union ? union.getTypeAlternatives() : List.of(type))
+        .stream().anyMatch(each -> names.matcher(frame.resolve(each).simpleName()).find());
   }
 }

@@ -6,7 +6,6 @@ import dev.synod.core.sql.SqlShape;
 import dev.synod.core.sql.Tokens;
 import dev.synod.review.application.operation.Entity;
 import dev.synod.review.application.project.Schema;
-import dev.synod.review.application.syntax.Annotation;
 import dev.synod.review.application.syntax.Annotations;
 import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.Program;
@@ -16,24 +15,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 
 /** The entities of a service, joined with the tables of its schema. */
 public final class Tables {
 
-  private static final Pattern KEY_COLUMNS =
-      Pattern.compile("(?:columnNames|columnList|def) = (\\{[^}]*|\"[^\"]*)");
-
-  /** The columns of a key that a filter adds to every query, and the words of index expressions. */
-  private static final Pattern IMPLICIT = Pattern.compile("delet|tenant|^(lower|upper|asc|desc)$");
-
+  private final Map<String, Boolean> versioned = new HashMap<>();
+  private final Map<String, String> primaryKeys = new HashMap<>();
   private final Map<String, SqlShape> shapes = new HashMap<>();
   private final Map<String, JavaType> entities = new HashMap<>();
   private final Map<String, List<Set<String>>> uniqueKeys = new HashMap<>();
@@ -47,7 +41,7 @@ public final class Tables {
           entity.annotations().all().stream()
               .filter(each -> each.call().action() == Action.ENTITY)
               .forEach(each ->
-                  entities.put(column(each.source("name", "value", "collection")), entity.type()));
+                  entities.put(column(each.value("name", "value", "collection")), entity.type()));
         });
     entities.remove("");
     schema
@@ -89,10 +83,6 @@ public final class Tables {
     return fieldWith(entity, "Id", "EmbeddedId", "TableId", "MongoId").orElse("id");
   }
 
-  static boolean hasGeneratedKey(JavaType entity) {
-    return fieldWith(entity, "GeneratedValue", "UuidGenerator").isPresent();
-  }
-
   private static Optional<String> fieldWith(JavaType entity, String... annotations) {
     return entity.fields().values().stream()
         .filter(field -> Stream.of(annotations).anyMatch(field.annotations()::has))
@@ -126,7 +116,7 @@ public final class Tables {
       type.fields().values().stream()
           .flatMap(field -> field.annotations().all().stream())
           .filter(each -> each.name().endsWith("Column"))
-          .map(each -> column(each.source("name")))
+          .map(each -> column(each.value("name")))
           .filter(column -> !column.isEmpty())
           .forEach(column -> fields.putIfAbsent(column, fieldNamed(type, column)));
       all.put(type.simpleName(), new Entity(keyOf(type), fields));
@@ -143,24 +133,92 @@ public final class Tables {
         .orElse(column);
   }
 
+  /** Returns whether an entity has a version. */
+  public boolean hasVersion(String table) {
+    return versioned.computeIfAbsent(
+        table,
+        any ->
+            entityOf(table)
+                .filter(entity ->
+                    fieldWith(entity, "Version").isPresent()
+                        || entity.annotations().has("OptimisticLocking")
+                        || Objects.requireNonNull(entity.source())
+                            .methods()
+                            .anyMatch(method -> method.annotations().has("Version")))
+                .isPresent());
+  }
+
+  /** Returns the superclass of an entity that is outside the source, and so may have a version. */
+  public Optional<String> unknownSuperclass(String table) {
+    return entityOf(table).stream()
+        .flatMap(entity -> entity.ancestors().stream())
+        .flatMap(each -> Stream.ofNullable(each.source()))
+        .map(each -> each.resolve(each.tree().getExtendsClause(), JavaType.UNKNOWN))
+        .filter(parent ->
+            parent.isKnown()
+                && parent.source() == null
+                && !parent.name().startsWith("org.springframework"))
+        .map(JavaType::simpleName)
+        .findFirst();
+  }
+
+  /** Returns whether the rows of a table may each belong to one row of another. */
+  public boolean mayReferTo(String child, String parent) {
+    return entityOf(child)
+        .map(entity ->
+            entity.fields().values().stream()
+                .anyMatch(field ->
+                    field.type(entity).depth() == 0
+                        && (field.type(entity).simpleName().equals(parent)
+                            || (field.name().endsWith("Id")
+                                && column(parent)
+                                    .contains(column(field.name().replaceFirst("Id$", "")))))))
+        .orElse(true);
+  }
+
   /**
-   * Returns whether an entity has a version, or a superclass outside the source that may have one.
+   * Returns whether an entity has a field that keeps its default unless the application assigns it.
    */
-  public boolean mayHaveVersion(String table) {
+  public boolean hasPlainField(String table, String column) {
     return entityOf(table)
-        .filter(entity ->
-            fieldWith(entity, "Version").isPresent()
-                || entity.annotations().has("OptimisticLocking")
-                || entity.ancestors().stream()
-                    .flatMap(each -> Stream.ofNullable(each.source()))
-                    .anyMatch(each -> {
-                      JavaType parent = each.resolve(each.tree().getExtendsClause(), entity);
-                      return (parent.isKnown()
-                              && parent.source() == null
-                              && !parent.name().startsWith("org.springframework"))
-                          || each.methods().anyMatch(method -> method.annotations().has("Version"));
-                    }))
-        .isPresent();
+        .map(entity ->
+            Stream.ofNullable(entity.fields().get(fieldOf(table, column)))
+                .anyMatch(field ->
+                    field.tree().getInitializer() == null
+                        && Objects.requireNonNull(entity.source())
+                            .methods()
+                            .noneMatch(each -> each.annotations().has("PrePersist"))
+                        && field.annotations().all().stream()
+                            .allMatch(each ->
+                                each.name().endsWith("Column")
+                                    && each.value("insertable").isEmpty())))
+        .orElse(true);
+  }
+
+  /** Returns the column of the primary key. */
+  public String primaryKey(String table) {
+    return primaryKeys.computeIfAbsent(
+        table, any -> column(keyOf(entityOf(table).orElse(JavaType.UNKNOWN))));
+  }
+
+  /**
+   * Returns whether a migration defines a table, or else its entity does, because few tables have
+   * migrations.
+   */
+  public boolean isDefined(String table) {
+    return tablesOf(table).anyMatch(uniqueKeys::containsKey)
+        || (entityOf(table).isPresent() && uniqueKeys.size() * 4 <= entities.size());
+  }
+
+  /** Returns the known unique keys of a table other than its {@link #primaryKey}. */
+  public List<Set<String>> uniqueKeysOf(String table) {
+    JavaType entity = entityOf(table).orElse(JavaType.UNKNOWN);
+    return Stream.concat(
+            tablesOf(table).flatMap(each -> uniqueKeys.getOrDefault(each, List.of()).stream()),
+            declaredKeys(entity).stream())
+        .map(key -> columns(key.stream().map(each -> fieldNamed(entity, each)).toList()))
+        .filter(key -> !key.isEmpty() && !key.equals(Set.of(primaryKey(table))))
+        .toList();
   }
 
   /** Returns whether an update writes all columns, and not only the changed ones. */
@@ -171,49 +229,13 @@ public final class Tables {
         .isPresent();
   }
 
-  /**
-   * Returns whether a unique key may reject a second row with the same values. That includes a
-   * table whose definition was not found.
-   *
-   * @param condition the columns with the same values; empty for all but a generated key
-   * @param limit whether rows that differ in other columns must be rejected too
-   */
-  public boolean mayRejectDuplicate(String table, Set<String> condition, boolean limit) {
-    JavaType entity = entityOf(table).orElse(JavaType.UNKNOWN);
-    if (!uniqueKeys.containsKey(table)
-        && (!entity.isKnown() || uniqueKeys.size() * 4 > entities.size())) {
-      return true;
-    }
-    String primary = column(keyOf(entity));
-    List<Set<String>> keys =
-        Stream.concat(
-                uniqueKeys.getOrDefault(table, List.of()).stream(), declaredKeys(entity).stream())
-            .map(key -> columns(key.stream().map(each -> fieldNamed(entity, each)).toList()))
-            .filter(key -> !entity.isKnown() || !key.equals(Set.of(primary)))
-            .toList();
-    if (condition.isEmpty()) {
-      return !keys.isEmpty();
-    }
-    Predicate<String> tested =
-        each ->
-            condition.stream()
-                .anyMatch(other ->
-                    other.startsWith(each) || (other.length() > 2 && each.startsWith(other)));
-    return condition.equals(Set.of(primary))
-        || condition.equals(Set.of("id"))
-        || keys.stream()
-            .anyMatch(key ->
-                key.stream().anyMatch(tested)
-                    && (!limit || key.stream().allMatch(tested.or(IMPLICIT.asPredicate()))));
-  }
-
   /** Returns the field that an annotation maps to a column, or else the column. */
   private static String fieldNamed(JavaType entity, String column) {
     return entity.fields().values().stream()
         .filter(field ->
             field.annotations().all().stream()
                 .anyMatch(each ->
-                    each.name().endsWith("Column") && column(each.source("name")).equals(column)))
+                    each.name().endsWith("Column") && column(each.value("name")).equals(column)))
         .map(SourceType.Field::name)
         .findFirst()
         .orElse(column);
@@ -222,29 +244,51 @@ public final class Tables {
   /** Returns the unique keys in the annotations of an entity. */
   private List<Set<String>> declaredKeys(JavaType entity) {
     List<Set<String>> keys = new ArrayList<>();
-    for (Annotation annotation : entity.annotations().all()) {
-      for (String nested : annotation.tree().toString().split("@", -1)) {
-        Matcher list = KEY_COLUMNS.matcher(nested);
-        if ((nested.contains("UniqueConstraint(") || nested.contains("unique = true"))
-            && list.find()) {
-          keys.add(columns(List.of(list.group(1).split("\\W+(\\d\\b)?", -1))));
-        }
-      }
-    }
+    entity.annotations().all().stream()
+        .flatMap(each ->
+            Stream.concat(
+                Stream.of(each),
+                Stream.of("uniqueConstraints", "indexes", "value").flatMap(each::nested)))
+        .filter(
+            each -> each.name().equals("UniqueConstraint") || each.value("unique").equals("true"))
+        .map(each -> String.join(",", each.values("columnNames", "columnList", "def")))
+        .forEach(
+            list -> keys.add(columns(List.of(list.split("(?i)\\W+((\\d|asc|desc)\\b)?", -1)))));
     for (SourceType.Field field : entity.fields().values()) {
       Annotations annotations = field.annotations();
       boolean oneToOne =
           uniqueKeys.isEmpty()
               && annotations
                   .find("OneToOne")
-                  .filter(each -> each.source("mappedBy").isEmpty())
+                  .filter(each -> each.value("mappedBy").isEmpty())
                   .isPresent();
       if (oneToOne
           || annotations.has("NaturalId")
-          || annotations.all().stream().anyMatch(each -> each.source("unique").equals("true"))) {
+          || annotations.all().stream().anyMatch(each -> each.value("unique").equals("true"))) {
         keys.add(Set.of(column(field.name())));
       }
     }
+    // A composite primary key may consist of several fields, or of associations.
+    keys.add(
+        columns(
+            entity.fields().values().stream()
+                .flatMap(field ->
+                    field.annotations().has("EmbeddedId")
+                        ? field.type(entity).fields().values().stream()
+                            .filter(part -> !part.is(Modifier.STATIC))
+                        : Stream.of(field).filter(each -> each.annotations().has("Id")))
+                .map(SourceType.Field::name)
+                .toList()));
     return keys;
+  }
+
+  /** An entity also uses the tables of the entities that it extends. */
+  private Stream<String> tablesOf(String table) {
+    return Stream.concat(
+            Stream.of(table),
+            entityOf(table).stream()
+                .flatMap(each -> each.ancestors().stream())
+                .map(JavaType::simpleName))
+        .distinct();
   }
 }

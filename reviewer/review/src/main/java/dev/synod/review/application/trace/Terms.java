@@ -1,5 +1,6 @@
 package dev.synod.review.application.trace;
 
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,15 +37,31 @@ final class Terms {
   /** A random value that is drawn within a retry. */
   record NewInEachAttempt() implements Term {}
 
+  record Varying(Symbol.Variation variation) implements Term {}
+
+  /**
+   * A criterion of a query builder.
+   *
+   * @param value null unless the criterion is an equality
+   */
+  record Criterion(String column, @Nullable Symbol value) implements Term {}
+
   /** A bean that the source does not define. */
   record Injected(String type) implements Term {}
 
   private final @Nullable Term term;
   private final List<Terms> parts;
 
+  /** Whether there are only names and literals, which saves most searches. */
+  private final boolean plain;
+
   private Terms(@Nullable Term term, List<Terms> parts) {
     this.term = term;
     this.parts = parts;
+    this.plain =
+        parts.isEmpty()
+            ? term == null || term instanceof Name || term instanceof Literal
+            : parts.getFirst().plain && parts.getLast().plain;
   }
 
   static Terms of(Term term) {
@@ -60,12 +77,16 @@ final class Terms {
 
   /** Returns the terms of a kind in the order of the source. */
   <T extends Term> Stream<T> all(Class<T> kind) {
+    boolean rare = kind != Name.class && kind != Literal.class;
+    if (rare && plain) {
+      return Stream.empty();
+    }
     List<T> found = new ArrayList<>();
     Set<Terms> seen = new HashSet<>();
     Deque<Terms> open = new ArrayDeque<>(List.of(this));
     while (!open.isEmpty() && seen.size() < MOST_NODES) {
       Terms next = open.pop();
-      if (seen.add(next)) {
+      if (!(rare && next.plain) && seen.add(next)) {
         next.parts.reversed().forEach(open::push);
         if (kind.isInstance(next.term)) {
           found.add(kind.cast(next.term));

@@ -7,15 +7,19 @@ import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,10 +32,14 @@ final class Trace {
   final List<Effect> effects = new ArrayList<>();
   final Set<Target.Change> changes = new LinkedHashSet<>();
   private final Origins.Numbering numbering = new Origins.Numbering();
+  private final Origins.Numbering parameters = new Origins.Numbering();
   private final Map<Scope, List<Runnable>> afterCommit = new HashMap<>();
 
   /** The lazy reads so far, by entity and transaction. */
   final Map<List<Object>, Effect> associations = new HashMap<>();
+
+  /** The clients on which a read timeout was set after their creation. */
+  final Set<Target.Creation> timed = new HashSet<>();
 
   Scope scope;
 
@@ -41,9 +49,13 @@ final class Trace {
   /** The sources of the conditions that could have thrown an exception. */
   Origins asserted = Origins.NONE;
 
+  private Origins outcomes = Origins.NONE;
+
   int exceptions;
 
-  /** The number of changes, deferred callbacks and effects, other than lazy reads. */
+  boolean hasLocked;
+
+  /** The number of deferred callbacks and effects that a summary would lose. */
   int activity;
 
   Trace(Scope root) {
@@ -51,13 +63,27 @@ final class Trace {
   }
 
   Effect add(Action action, Collection<Trait> traits, Call call, Target target) {
-    activity++;
-    return add(action, traits, call.title(), call.location(), call.inputs().origins(), target);
+    activity +=
+        (target instanceof Target.Rows
+                    && !traits.contains(Trait.EXCLUSIVE)
+                    && !traits.contains(Trait.REDIS))
+                || action == Action.UNKNOWN
+            ? 0
+            : 1;
+    Value key = call.receiver().isConstant() ? call.receiver() : call.argument(0);
+    Symbol arguments =
+        action == Action.LOCK
+                && key.isConstant()
+                && key.text().chars().anyMatch(Character::isLetter)
+                && !call.inputs().sources().hasSources()
+            ? key.symbol()
+            : call.inputs().sources();
+    return add(action, traits, call.title(), call.location(), arguments, target);
   }
 
   Effect add(Action action, Collection<Trait> traits, String name, Location location) {
-    activity++;
-    return add(action, traits, name, location, Origins.NONE, Target.NONE);
+    activity += action == Action.UNLOCK ? 0 : 1;
+    return add(action, traits, name, location, Symbol.UNKNOWN, Target.NONE);
   }
 
   Effect add(
@@ -65,8 +91,9 @@ final class Trace {
       Collection<Trait> traits,
       String name,
       Location location,
-      Origins inputs,
+      Symbol arguments,
       Target target) {
+    hasLocked |= action == Action.LOCK || traits.contains(Trait.EXCLUSIVE);
     effects.add(
         new Effect(
             effects.size(),
@@ -75,10 +102,21 @@ final class Trace {
             name,
             location,
             scope,
-            inputs,
+            arguments,
             conditions(),
             target));
     return effects.getLast();
+  }
+
+  /** Returns one of the latest writes for each action and table. */
+  Collection<Effect> writesSince(int first) {
+    Map<List<Object>, Effect> writes = new LinkedHashMap<>();
+    for (Effect each : effects.subList(first, effects.size())) {
+      if (each.isWrite() && each.rows().changes().isEmpty() && !each.handlesFailure()) {
+        writes.putIfAbsent(List.of(each.action(), each.rows().table()), each);
+      }
+    }
+    return writes.values();
   }
 
   Origins conditions() {
@@ -87,6 +125,59 @@ final class Trace {
 
   Origins setOf(Origin origin) {
     return numbering.setOf(origin);
+  }
+
+  /** Returns the guards that give the outcome of a test of some results, or of a single field. */
+  Origins outcomes(Value tested, UnaryOperator<Origin> outcome) {
+    Origins guard = Origins.NONE;
+    for (Origin each :
+        tested.origins().size() == 1 ? tested.origins() : tested.origins().wholeResults()) {
+      guard = guard.plus(setOf(outcome.apply(each)));
+    }
+    outcomes = outcomes.plus(guard);
+    return guard;
+  }
+
+  Origins withoutOutcomes(Origins guard) {
+    return guard.minus(outcomes);
+  }
+
+  Origins parameter(String path) {
+    return parameters.setOf(Origin.parameter(path));
+  }
+
+  /**
+   * Returns the line that leads to a place, in the innermost method that has also loaded a value.
+   */
+  Location lineThatDecides(Origin loaded, Location place) {
+    Effect read = effects.get(loaded.effect());
+    return read.has(Trait.LAZY)
+        ? lineThatDecides(read.inputs().iterator().next(), place)
+        : scope.lineSeenFrom(read.scope(), place);
+  }
+
+  /**
+   * Begins another operation. The first effects remain without an action, because values refer to
+   * them.
+   */
+  void restart(Scope root, int kept) {
+    effects.subList(kept, effects.size()).clear();
+    effects.replaceAll(each ->
+        new Effect(
+            each.index(),
+            Action.NONE,
+            Set.of(),
+            "",
+            each.location(),
+            root,
+            Symbol.UNKNOWN,
+            Set.of(),
+            Target.NONE));
+    changes.clear();
+    associations.clear();
+    scope = root;
+    guards = Origins.NONE;
+    asserted = Origins.NONE;
   }
 
   Value resultOf(Effect effect) {
@@ -123,35 +214,39 @@ final class Trace {
    *
    * @param settings the names in the definition of a transaction or an executor
    */
-  Value surround(LibraryCall by, String settings, String name, Location at, Supplier<Value> body) {
+  Value surround(
+      LibraryCall by, List<String> settings, String name, Call call, Supplier<Value> body) {
+    Location at = call.location();
     return switch (by.action()) {
       case TRANSACTION -> inTransaction(settings, name, at, body);
       case RETRY -> within(open(Scope.Kind.RETRY, name, at), body);
       case ONCE -> within(open(Scope.Kind.ONCE, name, at), body);
-      case LOCKED -> underLock(by.traits(), name, at, body);
+      case LOCKED -> underLock(by.traits(), name, at, call.argument(0).symbol(), body);
       case ASYNC ->
           within(
               open(Scope.Kind.ASYNC, name, at),
               () -> {
                 List<Trait> traits = new ArrayList<>(by.traits());
-                if (UNBOUNDED_EXECUTOR.matcher(settings).find()) {
+                if (settings.stream().anyMatch(UNBOUNDED_EXECUTOR.asPredicate())) {
                   traits.add(Trait.UNBOUNDED);
                 }
                 Value future = resultOf(add(Action.ASYNC, traits, name, at));
-                return body.get().inContainer().including(future);
+                return body.get().inContainer().including(future).withText("?");
               });
       default -> body.get();
     };
   }
 
-  <T> T underLock(List<Trait> traits, String name, Location at, Supplier<T> body) {
-    add(Action.LOCK, traits, name, at);
+  <T> T underLock(List<Trait> traits, String name, Location at, Symbol key, Supplier<T> body) {
+    add(Action.LOCK, traits, name, at, key, Target.NONE);
     T result = body.get();
     add(Action.UNLOCK, traits, name, at);
     return result;
   }
 
-  private Value inTransaction(String settings, String name, Location at, Supplier<Value> body) {
+  Value inTransaction(List<String> names, String name, Location at, Supplier<Value> body) {
+    List<String> settings =
+        names.stream().map(each -> each.replaceFirst("^(PROPAGATION|ISOLATION)_", "")).toList();
     if (settings.contains("NOT_SUPPORTED") || settings.contains("NEVER")) {
       return within(open(Scope.Kind.SUSPENDED, name, at), body);
     }
@@ -161,10 +256,7 @@ final class Trace {
       return body.get();
     }
     Scope transaction = open(Scope.Kind.TRANSACTION, name, at);
-    if (settings.contains("readOnly = true")) {
-      transaction.set(Scope.Flag.READ_ONLY);
-    }
-    Stream.of(Scope.Flag.REPEATABLE_READ, Scope.Flag.SERIALIZABLE)
+    Stream.of(Scope.Flag.READ_ONLY, Scope.Flag.REPEATABLE_READ, Scope.Flag.SERIALIZABLE)
         .filter(level -> settings.contains(level.name()))
         .forEach(transaction::set);
     add(Action.BEGIN, List.of(), name, at);

@@ -1,6 +1,8 @@
 package dev.synod.review.application.trace;
 
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.syntax.JavaType;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param text the value of a string or the name of a constant, with {@code ?} for unknown parts
  * @param origins the effects from whose results the value derives
  * @param operands those origins that went through arithmetic
+ * @param parameters the parameters of the entry point from which the value derives
  */
 record Value(
     JavaType type,
     String text,
     Origins origins,
     Origins operands,
+    Origins parameters,
     Terms terms,
     @Nullable Instance instance,
     @Nullable Callback callback) {
@@ -27,6 +31,9 @@ record Value(
 
   static final String ABSENT = "? absent";
 
+  /** The text of a call that never returns. */
+  static final String THROWN = "? thrown";
+
   private static final int MOST_CHARACTERS = 8_000;
 
   /** A lambda, a method reference or an anonymous class. */
@@ -35,11 +42,12 @@ record Value(
   }
 
   static Value of(JavaType type) {
-    return new Value(type, "?", Origins.NONE, Origins.NONE, Terms.NONE, null, null);
+    return new Value(type, "?", Origins.NONE, Origins.NONE, Origins.NONE, Terms.NONE, null, null);
   }
 
   static Value of(JavaType type, Callback callback) {
-    return new Value(type, "?", Origins.NONE, Origins.NONE, Terms.NONE, null, callback);
+    return new Value(
+        type, "?", Origins.NONE, Origins.NONE, Origins.NONE, Terms.NONE, null, callback);
   }
 
   /** Returns a value of an unknown type that derives from others. */
@@ -52,11 +60,15 @@ record Value(
   }
 
   Value including(Value other) {
+    if (other.terms.equals(Terms.NONE) && other.origins.isEmpty() && other.parameters.isEmpty()) {
+      return this;
+    }
     return new Value(
         type,
         text,
         origins.plus(other.origins),
         operands.plus(other.operands),
+        parameters.plus(other.parameters),
         terms.plus(other.terms),
         instance,
         callback);
@@ -64,6 +76,9 @@ record Value(
 
   /** Returns a value that may be either of two. A loaded entity matters more than a new one. */
   Value or(Value other) {
+    if (isThrown() || other.isThrown()) {
+      return isThrown() ? other : this;
+    }
     boolean second = other.rank() >= rank();
     Value kept = second ? other : this;
     Value dropped = second ? this : other;
@@ -72,6 +87,11 @@ record Value(
         && dropped.instance.isNew()
         && kept.type.name().equals(dropped.type.name())) {
       kept.instance.mayBeNew = true;
+    }
+    if (kept.instance != null
+        && dropped.instance != null
+        && !kept.instance.equals(dropped.instance)) {
+      kept.instance.partial = true;
     }
     return kept.including(dropped).withText(text.equals(other.text) ? text : kept.text + " ?");
   }
@@ -96,7 +116,7 @@ record Value(
   }
 
   Value withType(JavaType other) {
-    return new Value(other, text, origins, operands, terms, instance, callback);
+    return new Value(other, text, origins, operands, parameters, terms, instance, callback);
   }
 
   Value withText(String other) {
@@ -105,17 +125,19 @@ record Value(
         other.length() > MOST_CHARACTERS ? "?" : other,
         origins,
         operands,
+        parameters,
         terms,
         instance,
         callback);
   }
 
   Value with(@Nullable Instance other) {
-    return new Value(type, text, origins, operands, terms, other, callback);
+    return new Value(type, text, origins, operands, parameters, terms, other, callback);
   }
 
   Value with(Terms.Term term) {
-    return new Value(type, text, origins, operands, terms.plus(Terms.of(term)), instance, callback);
+    return new Value(
+        type, text, origins, operands, parameters, terms.plus(Terms.of(term)), instance, callback);
   }
 
   Value named(String name) {
@@ -123,17 +145,18 @@ record Value(
   }
 
   Value from(Origins more) {
-    return new Value(type, text, origins.plus(more), operands, terms, instance, callback);
+    return new Value(
+        type, text, origins.plus(more), operands, parameters, terms, instance, callback);
   }
 
   /** Returns the result of arithmetic on this value. */
   Value computed() {
-    return new Value(type, "?", origins, origins, terms, null, null);
+    return new Value(type, "?", origins, origins, parameters, terms, null, null);
   }
 
   /** Returns what remains valid outside the operation that computed the value. */
   Value detached() {
-    return new Value(type, text, Origins.NONE, Origins.NONE, terms, null, null);
+    return new Value(type, text, Origins.NONE, Origins.NONE, Origins.NONE, terms, null, null);
   }
 
   Value element() {
@@ -146,5 +169,47 @@ record Value(
 
   boolean isConstant() {
     return !text.contains("?");
+  }
+
+  boolean isThrown() {
+    return text.equals(THROWN);
+  }
+
+  Value withParameters(Origins others) {
+    return new Value(type, text, origins, operands, others, terms, instance, callback);
+  }
+
+  /** Returns the sources of this value. */
+  Symbol sources() {
+    return new Symbol(origins, parameters, "", Symbol.Variation.NONE);
+  }
+
+  /** Returns all that identifies this value in a column. */
+  Symbol symbol() {
+    Symbol.Variation variation =
+        terms
+            .all(Terms.Varying.class)
+            .filter(any -> instance == null && parameters.isEmpty())
+            .map(Terms.Varying::variation)
+            .max(Comparator.naturalOrder())
+            .orElse(Symbol.Variation.NONE);
+    Value key =
+        instance != null && instance.stored
+            ? instance.fields.getOrDefault(Tables.keyOf(type), this)
+            : this;
+    return new Symbol(origins.plus(key.origins), parameters, isConstant() ? text : "", variation);
+  }
+
+  /** Records that code which is not followed may assign fields of this object. */
+  void escape() {
+    if (instance != null) {
+      instance.partial = true;
+      instance.single = false;
+    }
+  }
+
+  /** Returns this value for a call that may have reached another method, or none. */
+  Value returned() {
+    return isThrown() ? withText("?") : this;
   }
 }

@@ -1,0 +1,76 @@
+package dev.synod.review.application.rules;
+
+import dev.synod.core.effect.Action;
+import dev.synod.core.effect.Trait;
+import dev.synod.core.effect.Vocabulary;
+import dev.synod.review.application.operation.Effect;
+import dev.synod.review.application.operation.EntryPoint;
+import dev.synod.review.application.operation.Operation;
+import dev.synod.review.application.operation.Target;
+import dev.synod.review.application.trace.Tables;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The guesses that lower the rank of a match of any rule. None of them removes a match. */
+record Doubts(Tables tables) {
+
+  List<String> of(Match match) {
+    List<String> doubts = new ArrayList<>();
+    Operation operation = match.operation();
+    Effect last = match.effects().getLast();
+    for (Effect each : match.effects()) {
+      if (each.has(Trait.ASSUMED)) {
+        doubts.add("The effect of " + each.name() + " is assumed from its name and type.");
+      }
+      if (suggestsLog(each)) {
+        doubts.add(
+            "This may be tolerable if " + subjectOf(each) + " only logs, measures or caches.");
+      }
+    }
+    Fault.Trigger trigger = match.fault().trigger();
+    if (operation.is(EntryPoint.Kind.METHOD)) {
+      doubts.add("The caller of " + operation.entry().name() + " is not known.");
+    } else if (operation.overlap() == Operation.Overlap.UNKNOWN
+        && match.fault() == Fault.JOB_ON_EVERY_REPLICA) {
+      doubts.add("The number of replicas is not known.");
+    }
+    if (trigger == Fault.Trigger.RACE || trigger == Fault.Trigger.REDELIVERY) {
+      operation
+          .all(each ->
+              each.is(Action.UNKNOWN)
+                  && each.index() < last.index()
+                  && mayExclude(each, last, match.fault()))
+          .limit(1)
+          .forEach(each ->
+              doubts.add("The effect of " + each.name() + " is not known, and may prevent this."));
+      String table = last.rows().table();
+      if (match.fault() == Fault.LOST_UPDATE) {
+        tables
+            .unknownSuperclass(table)
+            .ifPresent(name -> doubts.add("The superclass " + name + " may have a version."));
+      } else if ((last.is(Action.INSERT) || match.fault() == Fault.CHECK_THEN_INSERT)
+          && !tables.isDefined(table)) {
+        doubts.add("The definition of the table was not found, and may have a unique key.");
+      }
+    }
+    return doubts;
+  }
+
+  private static boolean mayExclude(Effect unknown, Effect effect, Fault fault) {
+    boolean repeats = fault == Fault.JOB_ON_EVERY_REPLICA || fault == Fault.CONSUMER_NOT_IDEMPOTENT;
+    return (repeats && effect.guards().contains(unknown.result()))
+        || Vocabulary.LOCK.occursIn(unknown.name())
+        || Vocabulary.COORDINATION_STORE.occursIn(unknown.name());
+  }
+
+  /** Returns whether a name suggests that the loss or repetition of an effect does little harm. */
+  static boolean suggestsLog(Effect effect) {
+    return Vocabulary.BOOKKEEPING.occursIn(subjectOf(effect));
+  }
+
+  private static String subjectOf(Effect effect) {
+    return effect.is(Action.REMEMBER)
+        ? effect.client() + "." + effect.name()
+        : effect.target() instanceof Target.Remote remote ? remote.client() : effect.rows().table();
+  }
+}

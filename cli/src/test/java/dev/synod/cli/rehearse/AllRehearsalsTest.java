@@ -57,7 +57,11 @@ class AllRehearsalsTest {
           case "redis-cluster" -> CUSTOMERS + NO_DEBT + "    storageGb: 20\n";
           default -> CUSTOMERS + NO_DEBT + ONE_MAIL;
         };
-    RehearsedDesign design = RehearsedDesign.of(folder, engine, data + "    %s%n".formatted(needs));
+    // At equal cost, an automatic failover would be selected.
+    String[] avoided =
+        configuration.startsWith("postgresql") ? new String[] {"Patroni"} : new String[0];
+    RehearsedDesign design =
+        RehearsedDesign.of(folder, engine, data + "    %s%n".formatted(needs), avoided);
     assertThat(design.folder().resolve("build").resolve(configuration)).isDirectory();
     return design;
   }

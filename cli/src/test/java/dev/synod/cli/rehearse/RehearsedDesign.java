@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The folder of a design on one engine. */
 record RehearsedDesign(Path folder) {
@@ -27,7 +28,8 @@ record RehearsedDesign(Path folder) {
    *
    * @param data the classes of data, as requirements have them
    */
-  static RehearsedDesign of(Path folder, String engine, String data) throws IOException {
+  static RehearsedDesign of(Path folder, String engine, String data, String... avoided)
+      throws IOException {
     List<String> others =
         EngineCatalogue.all().stream()
             .map(EngineConfiguration::engine)
@@ -45,7 +47,8 @@ record RehearsedDesign(Path folder) {
             dataClasses:
             %s\
             """
-                .formatted(engine, others, data));
+                .formatted(
+                    engine, Stream.concat(others.stream(), Stream.of(avoided)).toList(), data));
     Path out = folder.resolve("out");
     Synod.Outcome outcome = Synod.run("design", file.toString(), "-o", out.toString());
     assertThat(outcome.status()).as(outcome.err()).isZero();

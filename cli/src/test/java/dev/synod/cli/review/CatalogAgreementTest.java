@@ -116,7 +116,9 @@ class CatalogAgreementTest {
     JsonNode entry = ENTRIES.path(id);
     Design design = design(id, entry.path("data").asString());
     assertThat(design.refusals()).isEmpty();
-    assertThat(design.undecided()).isEmpty();
+    assertThat(design.undecided())
+        .map(each -> each.id())
+        .containsExactlyElementsOf(entry.findValuesAsString("undecided"));
     assertThat(Configuration.of(design.deployments().getFirst()).id()).isEqualTo(id);
 
     List<Path> files = new ArrayList<>(deployed(entry));

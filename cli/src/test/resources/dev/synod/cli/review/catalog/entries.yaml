@@ -10,7 +10,7 @@ postgresql-standbys:
   data: "durability: {rpoSeconds: {zone: 1min}, rtoSeconds: {zone: 30min}}"
 
 postgresql-synchronous:
-  system: "regions: [eu-west-1], platform: machines"
+  system: "regions: [eu-west-1], platform: machines, engines: {avoid: [Patroni]}"
   data: "durability: {rpoSeconds: {zone: 0}, rtoSeconds: {zone: 30min}}"
 
 patroni:
@@ -181,7 +181,7 @@ mysql:
   data: "durability: {nodeFailures: 0}"
 
 mysql-semisynchronous:
-  system: "regions: [eu-west-1], platform: machines"
+  system: "regions: [eu-west-1], platform: machines, engines: {avoid: [InnoDB Cluster]}"
   data: "durability: {rpoSeconds: {zone: 0}, rtoSeconds: {zone: 30min}}"
 
 mysql-innodb-cluster:
@@ -328,5 +328,6 @@ zookeeper:
   file: zookeeper.yaml
 
 bftsmart:
+  undecided: orders.durability.byzantine
   system: "regions: [us-east-1], platform: machines"
   data: "durability: {rpoSeconds: {zone: 0}, rtoSeconds: {zone: 6}, byzantine: 1}"

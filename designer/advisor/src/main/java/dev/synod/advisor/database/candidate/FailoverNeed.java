@@ -2,6 +2,7 @@ package dev.synod.advisor.database.candidate;
 
 import dev.synod.advisor.needs.ClassRequirements;
 import dev.synod.advisor.needs.engine.EnginePreferences;
+import dev.synod.design.architecture.FullBackup;
 import dev.synod.design.requirements.DataClass;
 import dev.synod.engines.catalog.EngineConfiguration;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class FailoverNeed {
    */
   public static @Nullable String lacks(
       EngineConfiguration engine, DataClass data, EnginePreferences preferences) {
-    if (engine.onlyForFailover() == null || !isOnlyPreferred(data)) {
+    if (engine.onlyForFailover() == null || !(isOnlyPreferred(data) || allowsOperator(data))) {
       return null;
     }
     boolean named =
@@ -33,6 +34,16 @@ public final class FailoverNeed {
   static boolean isOnlyPreferred(DataClass data) {
     return data.isImplied(Constraints.NODE_FAILURES, "lost")
         && ClassRequirements.rto(data).zone() == null
+        && (data.slo() == null || data.slo().availability() == null);
+  }
+
+  /** Returns whether the stated RTO leaves time for a manual failover after one failure. */
+  private static boolean allowsOperator(DataClass data) {
+    Integer failures = data.durability() == null ? null : data.durability().nodeFailures();
+    return ClassRequirements.rto(data).zone() != null
+        && ClassRequirements.rto(data).region() == null
+        && ClassRequirements.shortestPause(data) >= FullBackup.OPERATOR_SECONDS
+        && (failures == null || failures <= 1)
         && (data.slo() == null || data.slo().availability() == null);
   }
 }

@@ -77,4 +77,13 @@ class MysqlTopologiesTest {
         .isNotEmpty()
         .doesNotContain(Role.PRIMARY, Role.VOTER);
   }
+
+  @Test
+  @Large
+  void anRtoThatAllowsAnOperatorDoesNotSelectGalera() throws Exception {
+    String keys =
+        "reads: 100, writes: 10, durability: {rpoSeconds: {zone: 0}, rtoSeconds: {zone: 1h}}";
+
+    assertThat(deployment("MariaDB", "eu-west-1", keys).id()).isEqualTo("mariadb-semisynchronous");
+  }
 }

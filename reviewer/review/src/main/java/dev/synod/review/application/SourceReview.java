@@ -1,7 +1,9 @@
 package dev.synod.review.application;
 
 import dev.synod.core.effect.Action;
+import dev.synod.core.effect.Trait;
 import dev.synod.engines.store.Location;
+import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Entity;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The result of reading the source of a repository's services.
@@ -69,6 +72,19 @@ public record SourceReview(
      * read.
      */
     UNVERIFIED_LOCK
+  }
+
+  /** Returns the clients that may lack a timeout, but whose creation was not found. */
+  public Set<String> untracedClients() {
+    return applications.stream()
+        .flatMap(each -> each.operations().stream())
+        .flatMap(each -> each.all(Action.CALL))
+        .filter(call ->
+            !call.has(Trait.TIMED)
+                && call.target() instanceof Target.Remote remote
+                && remote.creation() == null)
+        .map(Effect::client)
+        .collect(Collectors.toSet());
   }
 
   /** Reads the services among the files of a review. No code of the repository runs. */

@@ -152,6 +152,10 @@ public record SourceFindings(
     if (entryPoints() == 0) {
       return "Not examined: " + Formatting.list(parts) + ".";
     }
+    int untraced = review.untracedClients().size();
+    if (untraced > 0) {
+      parts.add("the timeouts of " + Formatting.count(untraced, "untraced client"));
+    }
     parts.add("classes that no bean calls");
     parts.add(
         "faults that no rule covers, such as lock order, message order, caches and invariants"

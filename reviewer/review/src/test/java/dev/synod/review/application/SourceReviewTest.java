@@ -96,6 +96,7 @@ class SourceReviewTest {
         .containsExactlyInAnyOrder(
             "INVALID_FILE Broken.java", "KOTLIN Other.kt", "UNKNOWN_EFFECTS App.java");
     assertThat(review.unread()).anyMatch(each -> each.detail().contains("Printer"));
+    assertThat(review.untracedClients()).containsExactly("Bank");
     assertThat(review.suspicions()).map(Suspicion::fault).containsExactly(Fault.UNSAFE_RETRY);
   }
 

@@ -46,8 +46,8 @@ public enum Trait {
   REDIS,
   /** Returns another value each time. */
   RANDOM,
-  /** Returns the present time, in seconds or a finer unit. */
-  CLOCK,
+  /** Returns a value that varies but can repeat, such as the time or a small random number. */
+  VARYING,
   /** The lazy read of an association. */
   LAZY
 }

@@ -50,6 +50,15 @@ public final class Environments {
     return isProduction(name) || !OTHER_WORD.matcher(name).find();
   }
 
+  /**
+   * Returns whether a path is in a hidden directory of another environment, such as {@code .dev}.
+   * {@link #of} ignores such directories, because its result is a part of released IDs.
+   */
+  public static boolean isHiddenOutsideProduction(String path) {
+    String visible = path.replaceAll("(?<![^/])\\.(?=\\w[^/]*/)", "");
+    return !visible.equals(path) && !mayBeProduction(of(visible));
+  }
+
   /** Returns the ID that a store has in all of its environments. */
   public static String withoutSuffix(String id, String environment) {
     String suffix = "@" + environment;

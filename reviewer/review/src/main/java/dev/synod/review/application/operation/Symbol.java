@@ -14,8 +14,8 @@ public record Symbol(
   /** How the value differs between two executions with equal sources. */
   public enum Variation {
     NONE,
-    /** The present time, which may differ. */
-    CLOCK,
+    /** The present time or a small random number, which may differ. */
+    POSSIBLE,
     /** A random value, which is taken never to repeat. */
     RANDOM
   }

@@ -52,7 +52,8 @@ record Deployment(
         .forEach(workload -> readWorkload(sources, manifests, workload, found));
     found.removeIf(each ->
         !Environments.mayBeProduction(each.environment)
-            || isInHiddenExample(each, sources)
+            || Environments.isHiddenOutsideProduction(
+                sources.relative(Path.of(each.replicas.location().file())))
             || Products.isStore(each.image));
 
     return found;
@@ -166,12 +167,5 @@ record Deployment(
 
   private static Node document(SourceFile file) throws DocumentException {
     return file.documents().stream().findFirst().orElse(new Node.Absent(file.location()));
-  }
-
-  /** A hidden directory, such as {@code .examples}, names no environment in a report. */
-  private static boolean isInHiddenExample(Deployment deployment, Sources sources) {
-    String path = sources.relative(Path.of(deployment.replicas.location().file()));
-    return path.matches("\\.\\w.*")
-        && !Environments.mayBeProduction(Environments.of(path.substring(1)));
   }
 }

@@ -98,7 +98,7 @@ final class Exclusion {
                 !write.isWithin(choice)
                     && choice.nearest(Scope.Kind.METHOD).filter(write::isWithin).isPresent())
             .isPresent();
-    boolean late = lock.is(Action.READ) && lock.index() > read.index() && !read.has(Trait.LAZY);
+    boolean late = lock.is(Action.READ) && follows(lock, read);
     return cover == Cover.YES && (late || (conditional && lock.index() != read.index()))
         ? Cover.UNKNOWN
         : cover;
@@ -106,9 +106,12 @@ final class Exclusion {
 
   /** A lock must precede the read, unless it loads the row again. */
   private static boolean isLate(Effect lock, Effect read) {
-    return lock.index() > read.index()
-        && !read.has(Trait.LAZY)
+    return follows(lock, read)
         && (lock.is(Action.LOCK) || (lock.is(Action.READ) && !lock.sharesTableWith(read)));
+  }
+
+  private static boolean follows(Effect lock, Effect read) {
+    return lock.index() > read.index() && !read.has(Trait.LAZY);
   }
 
   private static Effect rowOf(Operation operation, Effect lock) {

@@ -65,6 +65,8 @@ final class LostUpdates {
             entries.computeIfAbsent(
                 List.of(
                     each.write.location(),
+                    each.write.rows().values().keySet(),
+                    each.write.has(Trait.RELATIVE),
                     each.changes()
                         .map(change ->
                             List.of(change.old().field(), change.computed(), change.constant()))
@@ -138,53 +140,58 @@ final class LostUpdates {
    * users, the last write may win, so the row needs a counter, a slow writer or an automatic one.
    */
   Stream<Match> wholeRowWrites(Operation operation) {
-    Set<String> seen = new HashSet<>();
-    return unversioned(operation)
-        .filter(write ->
-            tables.updatesWholeRow(write.rows().table())
-                && (write.has(Trait.MANAGED) || !write.rows().complete())
-                && seen.add(write.rows().table()))
-        .flatMap(write -> {
-          Target.Change change = write.rows().changes().getFirst();
-          boolean exposed =
-              operation.is(EntryPoint.Kind.LISTENER)
-                  || operation
-                      .all(Action.CALL)
-                      .anyMatch(each ->
-                          each.index() > change.old().effect()
-                              && (each.index() < write.index()
-                                  || each.scope().transaction().isPresent()));
-          List<String> own =
-              operation
-                  .all(write::sharesTableWith)
-                  .flatMap(each -> each.rows().changes().stream())
-                  .map(each -> each.old().field())
-                  .toList();
-          Set<String> reported = new HashSet<>(own);
-          // Of two operations that compute in Java, each is reported for its own column.
-          boolean computes =
-              operation
-                  .all(write::sharesTableWith)
-                  .flatMap(each -> each.rows().changes().stream())
-                  .anyMatch(Target.Change::computed);
-          return rivalsOf(operation, write)
-              .filter(rival -> !computes || rival.write.has(Trait.RELATIVE))
-              .flatMap(rival ->
-                  rival
-                      .columns(exposed)
-                      .filter(reported::add)
-                      .map(column -> {
-                        String field = fieldOf(write, column);
-                        return match(
-                                operation,
-                                write,
-                                change,
-                                "Writing the whole row undoes the change of %s by %s."
-                                    .formatted(field, rival.entry.name()))
-                            .about(field);
-                      }));
-        })
-        .flatMap(exclusion::unlessExcluded);
+    Set<String> decided = new HashSet<>();
+    List<Match> matches = new ArrayList<>();
+    for (Effect write : unversioned(operation).toList()) {
+      String table = write.rows().table();
+      if (!decided.contains(table)
+          && tables.updatesWholeRow(table)
+          && (write.has(Trait.MANAGED) || !write.rows().complete())) {
+        List<Match> races = undoneChanges(operation, write).toList();
+        // A lock around this write says nothing about a later write to the same table.
+        if (races.isEmpty()
+            || matches.addAll(races.stream().flatMap(exclusion::unlessExcluded).toList())) {
+          decided.add(table);
+        }
+      }
+    }
+    return matches.stream();
+  }
+
+  private Stream<Match> undoneChanges(Operation operation, Effect write) {
+    Target.Change change = write.rows().changes().getFirst();
+    boolean exposed =
+        operation.is(EntryPoint.Kind.LISTENER)
+            || operation
+                .all(Action.CALL)
+                .anyMatch(each ->
+                    each.index() > change.old().effect()
+                        && (each.index() < write.index()
+                            || each.scope().transaction().isPresent()));
+    List<Target.Change> own =
+        operation
+            .all(write::sharesTableWith)
+            .flatMap(each -> each.rows().changes().stream())
+            .toList();
+    Set<String> reported = new HashSet<>(own.stream().map(each -> each.old().field()).toList());
+    // Of two operations that compute in Java, each is reported for its own column.
+    boolean computes = own.stream().anyMatch(Target.Change::computed);
+    return rivalsOf(operation, write)
+        .filter(rival -> !computes || rival.write.has(Trait.RELATIVE))
+        .flatMap(rival ->
+            rival
+                .columns(exposed)
+                .filter(reported::add)
+                .map(column -> {
+                  String field = fieldOf(write, column);
+                  return match(
+                          operation,
+                          write,
+                          change,
+                          "Writing the whole row undoes the change of %s by %s."
+                              .formatted(field, rival.entry.name()))
+                      .about(field);
+                }));
   }
 
   private Match match(Operation operation, Effect write, Target.Change change, String harm) {

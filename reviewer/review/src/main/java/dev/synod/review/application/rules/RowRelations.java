@@ -52,6 +52,9 @@ record RowRelations(Operation operation, Tables tables) {
 
   /** Returns whether a lock, or the lock of a row, protects the rows of a read. */
   Cover cover(Effect lock, Effect read) {
+    if (lock.arguments().random()) {
+      return Cover.NO;
+    }
     Set<Origin> determined = determinedBy(read, new HashSet<>());
     List<Origin> key = keyOf(lock).toList();
     Predicate<Origin> fixed =
@@ -130,7 +133,7 @@ record RowRelations(Operation operation, Tables tables) {
     return check.rows().key().entrySet().stream()
         .noneMatch(required -> {
           Symbol wanted = required.getValue();
-          List<Symbol> given = valuesOf(rows.values(), required.getKey());
+          List<Symbol> given = valuesOf(rows.table(), rows.values(), required.getKey());
           return wanted.random()
               || isNewKey(wanted)
               || (given.isEmpty()
@@ -161,7 +164,7 @@ record RowRelations(Operation operation, Tables tables) {
     write.guards().stream()
         .filter(each -> each.effect() == check.index() && !each.field().isEmpty())
         .forEach(each -> fixed.putIfAbsent(each.field(), Symbol.UNKNOWN));
-    Predicate<String> checked = column -> !valuesOf(fixed, column).isEmpty();
+    Predicate<String> checked = column -> !valuesOf(table, fixed, column).isEmpty();
     Predicate<String> equal = column -> isEqualInBoth(column, check, write);
     String primary = tables.primaryKey(table);
     return condition.containsKey("id")
@@ -179,7 +182,7 @@ record RowRelations(Operation operation, Tables tables) {
    * checked ones.
    */
   private boolean isEqualInBoth(String column, Effect check, Effect write) {
-    List<Symbol> given = valuesOf(write.rows().values(), column);
+    List<Symbol> given = valuesOf(write.rows().table(), write.rows().values(), column);
     if (given.isEmpty()) {
       return !check.name().contains(".count") || write.rows().complete();
     }
@@ -192,11 +195,13 @@ record RowRelations(Operation operation, Tables tables) {
   /**
    * An association and its foreign key, such as {@code owner} and {@code ownerid}, are one column.
    */
-  private static List<Symbol> valuesOf(Map<String, Symbol> values, String column) {
+  private List<Symbol> valuesOf(String table, Map<String, Symbol> values, String column) {
     return values.containsKey(column)
         ? List.of(values.get(column))
         : values.entrySet().stream()
-            .filter(each -> column.startsWith(each.getKey()) || each.getKey().startsWith(column))
+            .filter(each ->
+                tables.isPartOf(table, column, each.getKey())
+                    || tables.isPartOf(table, each.getKey(), column))
             .map(Map.Entry::getValue)
             .toList();
   }

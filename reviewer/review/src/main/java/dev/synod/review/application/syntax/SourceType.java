@@ -224,8 +224,10 @@ public final class SourceType {
             : rawType(parameter.getBounds().getFirst());
       }
     }
-    // A single letter is the type variable of a method.
-    return name.length() == 1 || name.equals("Object") || name.equals("val")
+    // A single letter that names no class is the type variable of a method.
+    return (name.length() == 1 && resolve(name).source() == null)
+            || name.equals("Object")
+            || name.equals("val")
         ? JavaType.UNKNOWN
         : resolve(name);
   }

@@ -239,13 +239,14 @@ record LibraryEffects(Interpreter interpreter) {
 
   /** Returns the next step of a fluent API, which keeps the statement and the entity's type. */
   private Value chain(Call call, LibraryCall row) {
-    if (row.has(Trait.CLOCK)) {
-      return derive(call).with(new Terms.Varying(Symbol.Variation.CLOCK));
-    }
-    if (row.has(Trait.RANDOM)) {
-      Value random = derive(call).with(new Terms.Varying(Symbol.Variation.RANDOM));
+    if (row.has(Trait.RANDOM) || row.has(Trait.VARYING)) {
+      Value random =
+          derive(call)
+              .with(
+                  new Terms.Varying(
+                      row.has(Trait.RANDOM) ? Symbol.Variation.RANDOM : Symbol.Variation.POSSIBLE));
       return interpreter.trace.scope.isWithin(Scope.Kind.RETRY)
-          ? random.with(new Terms.NewInEachAttempt())
+          ? random.with(new Terms.NewInEachAttempt(row.has(Trait.RANDOM)))
           : random;
     }
     if (row.result().isEmpty()) {
@@ -308,6 +309,9 @@ record LibraryEffects(Interpreter interpreter) {
             ? Value.UNKNOWN.including(call.receiver())
             : call.inputs();
     result = Conditions.withCriterion(call, result);
+    if (call.arguments().size() == 2) {
+      result = RemoteCalls.withKey(call.argument(0).text(), call.argument(1), result);
+    }
     if (call.arguments().size() == 1 && PRESENCE.containsKey(call.method())) {
       return result.withText(PRESENCE.get(call.method()));
     }

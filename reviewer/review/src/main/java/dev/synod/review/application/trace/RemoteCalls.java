@@ -13,6 +13,7 @@ import dev.synod.review.application.syntax.SourceType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -118,7 +119,7 @@ record RemoteCalls(Interpreter interpreter) {
     Value inputs = call.inputs();
     for (int at = 0; at < method.arity(); at++) {
       for (String name : method.parameterNames(at)) {
-        inputs = inputs.named(name);
+        inputs = withKey(name, call.argument(at), inputs.named(name));
       }
     }
     return add(
@@ -163,11 +164,8 @@ record RemoteCalls(Interpreter interpreter) {
     if (action == Action.CALL && !traits.contains(Trait.REPEATABLE) && isQuery(call, target)) {
       traits.add(Trait.QUERY);
     }
-    boolean keyed =
-        Stream.concat(terms.names(), terms.literals())
-            .anyMatch(each ->
-                each.length() < 64 && Vocabulary.IDEMPOTENCY_KEY.matches(Tables.column(each)));
-    if ((keyed && terms.all(Terms.NewInEachAttempt.class).findAny().isEmpty())
+    Optional<Terms.Key> key = keyIn(terms);
+    if (key.filter(each -> !each.newInRetry()).isPresent()
         || target.verb().matches("PUT|DELETE")
         || (action == Action.CALL
             && purposeOf(call).anyMatch(Vocabulary.REPEATABLE_VERB::begins))) {
@@ -216,5 +214,37 @@ record RemoteCalls(Interpreter interpreter) {
             .limit(3)
             .takeWhile(method -> earlier.stream().noneMatch(each -> each.scope().isWithin(method)))
             .map(method -> method.name().substring(method.name().lastIndexOf('.') + 1)));
+  }
+
+  /** Adds a header or a parameter to a request, if the name is that of an idempotency key. */
+  static Value withKey(String name, Value key, Value request) {
+    if (name.contains("?") || !namesKey(name)) {
+      return request;
+    }
+    return request.with(
+        new Terms.Key(
+            key.terms().all(Terms.NewInEachAttempt.class).findAny().isPresent(),
+            key.isNewInEachRun()));
+  }
+
+  /** If only a name suggests a key, any random value in the request may be that key. */
+  private static Optional<Terms.Key> keyIn(Terms request) {
+    return request
+        .all(Terms.Key.class)
+        .reduce((first, last) -> last)
+        .or(() ->
+            Stream.concat(request.names(), request.literals())
+                .filter(RemoteCalls::namesKey)
+                .findAny()
+                .map(any ->
+                    new Terms.Key(
+                        request
+                            .all(Terms.NewInEachAttempt.class)
+                            .anyMatch(Terms.NewInEachAttempt::unique),
+                        false)));
+  }
+
+  private static boolean namesKey(String name) {
+    return name.length() < 64 && Vocabulary.IDEMPOTENCY_KEY.matches(Tables.column(name));
   }
 }

@@ -195,6 +195,20 @@ public final class Tables {
         .orElse(true);
   }
 
+  /** Returns whether a column is the key or a property of an association or an embedded object. */
+  public boolean isPartOf(String table, String column, String association) {
+    return column.equals(association + "id")
+        || (column.startsWith(association)
+            && entityOf(table)
+                .flatMap(entity ->
+                    Optional.ofNullable(entity.fields().get(fieldOf(table, association)))
+                        .map(field -> field.type(entity)))
+                .filter(type ->
+                    type.fields().keySet().stream()
+                        .anyMatch(name -> column.startsWith(association + column(name))))
+                .isPresent());
+  }
+
   /** Returns the column of the primary key. */
   public String primaryKey(String table) {
     return primaryKeys.computeIfAbsent(

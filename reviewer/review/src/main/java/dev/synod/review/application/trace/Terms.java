@@ -34,8 +34,14 @@ final class Terms {
   /** A collection in a field that all requests share. */
   record Shared(String field) implements Term {}
 
-  /** A random value that is drawn within a retry. */
-  record NewInEachAttempt() implements Term {}
+  /** A random value or a time that is obtained within a retry. */
+  record NewInEachAttempt(boolean unique) implements Term {}
+
+  /**
+   * The idempotency key of a request, and whether a retry or a redelivery gives the key another
+   * value.
+   */
+  record Key(boolean newInRetry, boolean newInRedelivery) implements Term {}
 
   record Varying(Symbol.Variation variation) implements Term {}
 

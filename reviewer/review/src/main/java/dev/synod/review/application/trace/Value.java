@@ -212,4 +212,9 @@ record Value(
   Value returned() {
     return isThrown() ? withText("?") : this;
   }
+
+  /** Returns whether the value has a random part or a time, and comes from no stored row. */
+  boolean isNewInEachRun() {
+    return origins.isEmpty() && terms.all(Terms.Varying.class).findAny().isPresent();
+  }
 }

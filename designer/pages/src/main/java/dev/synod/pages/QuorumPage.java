@@ -27,12 +27,6 @@ import java.util.function.ToDoubleFunction;
 /** The page of a quorum system and its strategy. */
 public final class QuorumPage {
 
-  /** The maximum number of quorums in a table on the page. */
-  private static final int MOST_DRAWN = 40;
-
-  /** The maximum number of quorums in a table in the terminal. */
-  private static final int MOST_PRINTED = 12;
-
   /** The probabilities of a node failure that the table has rows for. */
   private static final List<Double> TABULATED = List.of(0.001, 0.01, 0.1);
 
@@ -110,25 +104,15 @@ public final class QuorumPage {
             uses("Write quorum", summary.writes().strategy())));
   }
 
-  private static Markup uses(String name, List<Use> uses) {
-    int undrawn = uses.size() - MOST_DRAWN;
-    int unprinted = uses.size() - MOST_PRINTED;
-    return Markup.all(
-        uses(name, uses, MOST_DRAWN).drawn(),
-        undrawn > 0 ? Element.of("p", more(undrawn) + ".").as("quiet") : Markup.none(),
-        uses(name, uses, MOST_PRINTED).notDrawn(),
-        unprinted > 0 ? Block.onlyPrinted(more(unprinted)) : Markup.none());
-  }
-
-  private static Table<Use> uses(String name, List<Use> uses, int most) {
-    return Table.narrow(name + "s", uses.stream().limit(most).toList())
+  /**
+   * A system can have exponentially many quorums, but an optimal strategy uses at most one for each
+   * constraint of its linear program, so the table lists them all.
+   */
+  private static Table<Use> uses(String name, List<Use> uses) {
+    return Table.narrow(name + "s", uses)
         .words(name, use -> String.join(" ", use.quorum()))
         .numbers("Probability", use -> Numbers.percent(use.probability()))
         .bars(use -> Bars.share(use.probability(), 0, 1));
-  }
-
-  private static String more(int count) {
-    return "… and " + Numbers.count(count) + " more";
   }
 
   private static Page.Section loads(QuorumSummary summary) {

@@ -11,7 +11,9 @@ import dev.synod.pages.QuorumSummary.Search;
 import dev.synod.pages.QuorumSummary.Side;
 import dev.synod.pages.QuorumSummary.Use;
 import dev.synod.report.Dom;
+import dev.synod.report.html.Page;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class QuorumReportTest {
@@ -19,8 +21,13 @@ class QuorumReportTest {
   private static final Dom PAGE = Dom.parse(QuorumPage.of(summary()).html());
 
   private static QuorumSummary summary() {
+    return summary(
+        new Side("a + b", 2, 1, List.of(new Use(List.of("a"), 0.5), new Use(List.of("b"), 0.5))));
+  }
+
+  private static QuorumSummary summary(Side reads) {
     return new QuorumSummary(
-        new Side("a + b", 2, 1, List.of(new Use(List.of("a"), 0.5), new Use(List.of("b"), 0.5))),
+        reads,
         new Side("a*b", 1, 0, List.of(new Use(List.of("a", "b"), 1))),
         "load",
         0.0001833,
@@ -61,5 +68,15 @@ class QuorumReportTest {
     assertThat(PAGE.texts("//section[@id='failure']//li"))
         .containsExactly("no read quorum", "no write quorum");
     assertThat(PAGE.texts("//section[@id='capacity']//*[@class='tick-word']")).endsWith("6,000");
+  }
+
+  @Test
+  void everyQuorumOfTheStrategyIsListed() {
+    List<String> nodes = IntStream.range(10, 60).mapToObj(number -> "n" + number).toList();
+    List<Use> uses = nodes.stream().map(node -> new Use(List.of(node), 0.02)).toList();
+    Page page = QuorumPage.of(summary(new Side("any", 50, 49, uses)));
+
+    assertThat(Dom.parse(page.html()).texts("//table[caption='Read quorums']/tbody/tr/th"))
+        .isEqualTo(nodes);
   }
 }

@@ -66,7 +66,9 @@ record MigrationPage(Design design, List<PresentDatabase> databases, List<Move> 
             present.managed() ? "managed" : Objects.toString(present.standbys(), "unknown"),
             Route.gigabytes(present.gigabytes()),
             Objects.toString(present.generatedKeys(), absent),
-            present.tablesWithoutKey().isEmpty() ? absent : Route.some(present.tablesWithoutKey()));
+            present.tablesWithoutKey().isEmpty()
+                ? absent
+                : Route.listed(present.tablesWithoutKey()));
   }
 
   private static List<String> move(int number, Move move) {

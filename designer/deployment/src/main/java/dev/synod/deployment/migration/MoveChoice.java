@@ -93,7 +93,7 @@ final class MoveChoice {
     if (holders.isEmpty()) {
       noPlan(
           Route.name(present),
-          TEXTS.with("classes", Route.some(present.classes())).text("no-data-classes"));
+          TEXTS.with("classes", Route.listed(present.classes())).text("no-data-classes"));
       return;
     }
     List<String> routed =
@@ -103,7 +103,7 @@ final class MoveChoice {
             .distinct()
             .toList();
     if (!routed.isEmpty()) {
-      noPlan(Route.name(present), TEXTS.with("classes", Route.some(routed)).text("routed"));
+      noPlan(Route.name(present), TEXTS.with("classes", Route.listed(routed)).text("routed"));
       return;
     }
     choose(present, holders.getFirst());
@@ -326,7 +326,7 @@ final class MoveChoice {
         Move.note(
             "Nothing to migrate to " + Route.name(cluster),
             TEXTS
-                .with("classes", Route.some(cluster.deployment().classes()))
+                .with("classes", Route.listed(cluster.deployment().classes()))
                 .with("tenants", tenants)
                 .text("begin-empty")));
   }

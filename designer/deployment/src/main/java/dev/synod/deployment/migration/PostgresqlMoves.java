@@ -80,7 +80,7 @@ record PostgresqlMoves(Route route) {
             .paragraph(
                 TEXTS
                     .with("column", Escape.code(column))
-                    .with("tenants", Route.some(tenants.values()))
+                    .with("tenants", Route.listed(tenants.values()))
                     .text("tenants"))
             .value("column-word", MoveDraft.word(column))
             .value("tenants-word", MoveDraft.word(array(tenants.values())))

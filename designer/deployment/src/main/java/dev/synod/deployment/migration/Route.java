@@ -18,8 +18,6 @@ record Route(
 
   static final String HERE = "here";
 
-  private static final int MOST_NAMED = 5;
-
   /** The number of a version before its first dot; 0 if there is none. */
   static int major(String version) {
     String digits = version.replaceFirst("(?s)[^0-9].*", "");
@@ -46,10 +44,9 @@ record Route(
     return Formatting.plain(size) + " GB";
   }
 
-  /** The first names in Markdown. */
-  static String some(List<String> names) {
-    return String.join(", ", names.stream().limit(MOST_NAMED).map(Escape::code).toList())
-        + (names.size() > MOST_NAMED ? " and others" : "");
+  /** The names in Markdown. */
+  static String listed(List<String> names) {
+    return String.join(", ", names.stream().map(Escape::code).toList());
   }
 
   String title() {
@@ -102,7 +99,7 @@ record Route(
   private String keyless() {
     return present.tablesWithoutKey().isEmpty()
         ? ""
-        : "These tables have no primary key: %s.".formatted(some(present.tablesWithoutKey()));
+        : "These tables have no primary key: %s.".formatted(listed(present.tablesWithoutKey()));
   }
 
   /** A warning if the new machines cannot use the address; otherwise empty. */

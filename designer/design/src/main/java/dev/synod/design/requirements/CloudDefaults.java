@@ -14,6 +14,7 @@ import dev.synod.design.requirements.Network.Link;
 import dev.synod.design.requirements.Requirements.BuiltIn;
 import dev.synod.design.requirements.Requirements.Region;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,8 @@ final class CloudDefaults {
 
   private static final String REGION_AVAILABILITY = "0.9999";
 
-  private static final int MOST_PAIRS_NAMED = 45;
+  /** The links between four regions. More are easier to read in a table. */
+  private static final int LINKS_IN_A_SENTENCE = 12;
 
   private final List<BuiltIn> builtIns = new ArrayList<>();
   private final List<String> withoutZoneAvailability = new ArrayList<>();
@@ -218,16 +220,11 @@ final class CloudDefaults {
   }
 
   private static BuiltIn roundTrips(List<Link> filled, String source, boolean measured) {
-    int more = filled.size() - MOST_PAIRS_NAMED;
+
     return new BuiltIn(
         "network.rtt",
         "the cross-region latency (relative to the built-in round-trip times: "
-            + filled.stream()
-                .limit(MOST_PAIRS_NAMED)
-                .map(
-                    link -> "%s to %s %s ms".formatted(link.from(), link.to(), plain(link.avgMs())))
-                .collect(Collectors.joining(", "))
-            + (more > 0 ? ", and %d more".formatted(more) : "")
+            + times(filled)
             + ")",
         100,
         "%",
@@ -235,6 +232,18 @@ final class CloudDefaults {
         measured,
         List.of(),
         filled);
+  }
+
+  private static String times(List<Link> links) {
+    if (links.size() <= LINKS_IN_A_SENTENCE) {
+      return links.stream()
+          .map(link -> "%s to %s %s ms".formatted(link.from(), link.to(), plain(link.avgMs())))
+          .collect(Collectors.joining(", "));
+    }
+    DoubleSummaryStatistics millis = links.stream().mapToDouble(Link::avgMs).summaryStatistics();
+    return ("%s to %s ms for the pairs of regions that `network.rtt` omits; the Reference section"
+            + " of the report lists each pair")
+        .formatted(plain(millis.getMin()), plain(millis.getMax()));
   }
 
   private static String plain(double number) {

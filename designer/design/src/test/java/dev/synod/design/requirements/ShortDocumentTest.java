@@ -298,4 +298,25 @@ class ShortDocumentTest {
         .singleElement()
         .satisfies(bound -> assertThat(bound.ops()).containsExactly("reserve", "release"));
   }
+
+  @Test
+  void fewBuiltInRoundTripsAreListedAndManyAreDescribed() throws Exception {
+    String many =
+        "us-east-1, eu-west-1, us-east-2, us-west-2, eu-central-1, "
+            + "ap-southeast-1, ap-southeast-2, ap-northeast-1]";
+
+    assertThat(roundTrips(SHORT)).contains("us-east-1 to eu-west-1", "eu-west-1 to us-east-1");
+    assertThat(roundTrips(SHORT.replace("us-east-1, eu-west-1]", many)))
+        .containsPattern("[0-9.]+ to [0-9.]+ ms for the pairs of regions")
+        .endsWith("lists each pair)")
+        .hasSizeLessThan(300);
+  }
+
+  private static String roundTrips(String text) throws DocumentException {
+    return read(text).builtIns().stream()
+        .filter(each -> each.key().equals("network.rtt"))
+        .findFirst()
+        .orElseThrow()
+        .statement();
+  }
 }

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** The assumed number that is closest to a value at which the design changes. */
+/** The assumed numbers that are close to a value at which the design changes, the closest first. */
 final class CloseAssumptions {
   /** The margin of a number that may be wrong by a factor of two. */
   private static final double CLOSE = 0.5;
@@ -44,14 +44,8 @@ final class CloseAssumptions {
                 .withBasis(value.basis()));
       }
     }
-    // The assumptions list the others, which would push all further findings out of a summary.
-    String others =
-        "The design is close to a change for %s too; see Assumptions."
-            .formatted(Formatting.count(all.size() - 1L, "other assumed number"));
     return all.stream()
-        .min(Comparator.comparing(seen -> Objects.requireNonNull(seen.margin())))
-        .map(closest -> all.size() == 1 ? closest : closest.withAdvice(others))
-        .stream()
+        .sorted(Comparator.comparing(seen -> Objects.requireNonNull(seen.margin())))
         .toList();
   }
 

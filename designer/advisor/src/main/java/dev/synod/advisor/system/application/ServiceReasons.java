@@ -5,7 +5,6 @@ import dev.synod.design.architecture.ServiceDesign.Limit;
 import dev.synod.design.requirements.Service;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -20,6 +19,25 @@ record ServiceReasons(
 
   /** A design has room for 64 reasons. */
   private static final int MOST_OF_A_KIND = 15;
+
+  private static final String REQUEST_LIMITS =
+      "An instance rejects the requests above an endpoint's limit, so that a "
+          + "burst leaves threads for the other endpoints. Each limit admits the "
+          + "usual load after a zone failure at twice the latency.";
+
+  private static final String BULKHEADS =
+      "Each bulkhead limits the calls that an instance has open to one "
+          + "dependency. It admits the load after a zone failure at twice the "
+          + "latency, and the calls that wait during a short pause, in a burst or for"
+          + " a fallback.";
+
+  private static final String RELEASES =
+      "Before each call that has `holds`, release the connection that it names."
+          + " The pools are sized for that.";
+
+  private static final String FALLBACKS =
+      "Each optional call needs a fallback, which is used after the call's "
+          + "timeout. Healthy calls that take longer also end that way.";
 
   List<String> all() {
     List<String> reasons = new ArrayList<>();
@@ -45,8 +63,8 @@ record ServiceReasons(
         fitted(
             limits.endpoints().entrySet().stream()
                 .map(each -> burst(each.getKey(), each.getValue())),
-            "request limits"));
-    reasons.addAll(fitted(limits.bulkheads().stream().map(this::bulkhead), "bulkheads"));
+            REQUEST_LIMITS));
+    reasons.addAll(fitted(limits.bulkheads().stream().map(this::bulkhead), BULKHEADS));
     reasons.add(
         "Each failure is retried only directly above its origin, within the deadline of the"
             + " request. Pass the deadline on, and mark the errors of dependencies as not"
@@ -61,27 +79,17 @@ record ServiceReasons(
             .map(each ->
                 "Release the connection to `%s` before calling `%s`. The pools are sized for that."
                     .formatted(each.call().holds(), each.call().to()));
-    reasons.addAll(fitted(held, "calls that must release a connection first"));
+    reasons.addAll(fitted(held, RELEASES));
     Stream<String> fallbacks =
         calls.stream().filter(each -> each.call().optional()).map(ServiceReasons::fallback);
-    reasons.addAll(fitted(fallbacks, "fallbacks"));
+    reasons.addAll(fitted(fallbacks, FALLBACKS));
     return reasons;
   }
 
-  /** Returns the first reasons of a kind, and the number of the others. */
-  private static List<String> fitted(Stream<String> reasons, String kind) {
+  /** Returns the reasons of a kind or, if they are many, the rule that they all follow. */
+  private static List<String> fitted(Stream<String> reasons, String rule) {
     List<String> all = reasons.distinct().toList();
-    if (all.size() <= MOST_OF_A_KIND) {
-      return all;
-    }
-    List<String> first = new ArrayList<>(all.subList(0, MOST_OF_A_KIND - 1));
-    first.add(
-        String.format(
-            Locale.ROOT,
-            "%,d further %s are not explained here.",
-            all.size() - first.size(),
-            kind));
-    return first;
+    return all.size() <= MOST_OF_A_KIND ? all : List.of(rule);
   }
 
   private static String burst(String endpoint, int limit) {

@@ -265,7 +265,10 @@ class ServiceSettingsTest {
 
     assertThat(service(DesignDocument.read("design.yaml", written), "a").bulkheads()).hasSize(65);
     assertThat(service(design, "a").reasons())
-        .contains("51 further bulkheads are not explained here.");
+        .filteredOn(reason -> reason.contains("open to"))
+        .singleElement()
+        .asString()
+        .startsWith("Each bulkhead limits the calls");
   }
 
   @Test

@@ -64,7 +64,7 @@ public final class TopicTrace {
           cite.application(
               "events.relay",
               "Give the relay an address that follows the primary, or it will not resume after a"
-                  + " failover; see kafka/README.md."));
+                  + " failover; see build/kafka/README.md."));
     }
     return all;
   }
@@ -189,7 +189,7 @@ public final class TopicTrace {
         design.componentsOf(topic.dataClass()).stream()
             .anyMatch(each -> each.kind() == Component.Kind.FEED);
     return ("Make each consumer%s skip the events that it has already processed;"
-            + " see kafka/README.md.")
+            + " see build/kafka/README.md.")
         .formatted(feeds ? " except that of a feed" : "");
   }
 }

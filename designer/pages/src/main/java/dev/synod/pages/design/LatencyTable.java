@@ -119,7 +119,7 @@ record LatencyTable(Design design) {
                             ? "unknown"
                             : Formatting.latency(row.p99Ms, row.limitMs))
                 .words("On real servers", LatencyTable::most)
-                .numbers("Limit", row -> row.limitMs == null ? "" : Formatting.time(row.limitMs))
+                .numbers("Limit", row -> row.limitMs == null ? null : Formatting.time(row.limitMs))
                 .numbers("Availability", Row::availability));
   }
 

@@ -112,6 +112,9 @@ class TopicsCommandTest {
         .content()
         .contains("retention.ms=259200000", "replication.factor=3", "min.insync.replicas=2");
     assertThat(out("design.yaml")).content().contains("kafka/web.clicks/mirror.properties");
+    assertThat(out("build/kafka/web.clicks/mirror.properties"))
+        .content()
+        .contains("refresh.groups.interval.seconds=30", "sync.group.offsets.interval.seconds=10");
     assertThat(words(design(LOG, "--explain", "clicks").out())).contains("needs no database");
   }
 

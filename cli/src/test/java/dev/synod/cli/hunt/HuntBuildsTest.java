@@ -119,7 +119,7 @@ class HuntBuildsTest {
             client.answer(
                 "guide",
                 Map.of("question", "How do I fix a lost update?", "topic", "common-faults")))
-        .contains("@Version");
+        .contains("@Transactional");
   }
 
   @Test

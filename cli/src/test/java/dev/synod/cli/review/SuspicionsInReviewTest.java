@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.cli.Synod;
 import dev.synod.cli.terminal.ExitStatus;
-import dev.synod.review.application.rules.Fault;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.findings.Settings;
 import dev.synod.testing.Large;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class SuspicionsInReviewTest {
     for (String format : List.of("text", "markdown", "json", "sarif")) {
       assertThat(repository.review("--format", format).out())
           .contains(
-              "Suspicion", ":dual-write", "POST /loans", Fault.DUAL_WRITE.event(), "synod hunt")
+              "Suspicion", ":dual-write", "POST /loans", FaultKind.DUAL_WRITE.event(), "synod hunt")
           .doesNotContain("No findings");
     }
     assertThat(Synod.run("review", loans.toString()).out()).contains(":dual-write");

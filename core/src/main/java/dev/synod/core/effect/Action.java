@@ -24,6 +24,12 @@ public enum Action {
   DELETE,
   /** Stores work that a library completes even after a crash. */
   DURABLE,
+  /** Registers a callback that runs at least once for each task, and concurrently. */
+  HANDLER,
+  /** Registers the action and the compensation of a saga's step, which run as a handler does. */
+  STEP,
+  /** Passes the receiver to a callback. */
+  CONFIGURE,
   /** Runs a callback in a transaction. */
   TRANSACTION,
   BEGIN,
@@ -51,6 +57,8 @@ public enum Action {
   REJECT,
   /** Creates an HTTP client that has no read timeout by default. */
   CLIENT,
+  /** Returns the interceptor that applies the settings under {@code synod.calls} to a client. */
+  INTERCEPT,
   /** Selects the HTTP method after which the call is named. */
   VERB,
   /** Waits for the response of another system. */

@@ -42,6 +42,16 @@ public record LibraryCall(Action action, List<Trait> traits, String result) {
             .findFirst();
   }
 
+  /**
+   * Returns whether a type has rows, beyond the last section, that its simple name does not select.
+   */
+  public static boolean listsType(String qualified) {
+    String simple = qualified.substring(qualified.lastIndexOf('.') + 1);
+    return SECTIONS.subList(0, SECTIONS.size() - 1).stream()
+        .anyMatch(each ->
+            each.types.matcher(qualified).matches() && !each.types.matcher(simple).matches());
+  }
+
   /** Looks up an annotation by its simple name. */
   public static Optional<LibraryCall> ofAnnotation(String name) {
     return ANNOTATIONS.apply(name);

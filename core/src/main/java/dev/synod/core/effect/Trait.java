@@ -18,7 +18,7 @@ public enum Trait {
   EXCLUSIVE,
   /** A lock that excludes only the threads of one process. */
   LOCAL,
-  /** A lock that is held until the transaction ends. */
+  /** A lock, a task or a key that takes part in the transaction. */
   TRANSACTIONAL,
   /** Changes to a loaded entity are written at the commit, without a call. */
   MANAGED,
@@ -48,6 +48,18 @@ public enum Trait {
   RANDOM,
   /** Returns a value that varies but can repeat, such as the time or a small random number. */
   VARYING,
-  /** The lazy read of an association. */
+  /** Returns, passes or sends an idempotency key that is the same in every attempt. */
+  KEYED,
+  /** The arguments begin with the name of a queue and the type of its payload. */
+  NAMING,
+  /** Durable work that sends a record to a broker. */
+  OUTBOX,
+  /** A task that waits for the earlier tasks of its key. */
+  ORDERED,
+  /** A write whose SQL the application supplies, so that no library checks a version. */
+  HANDWRITTEN,
+  /** A write whose row count the application discards. */
+  UNCHECKED,
+  /** The lazy read of an association, or a call that only wraps a callback. */
   LAZY
 }

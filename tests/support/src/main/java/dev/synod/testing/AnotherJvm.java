@@ -1,5 +1,6 @@
 package dev.synod.testing;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,11 +21,20 @@ public final class AnotherJvm {
    */
   public static List<String> run(Class<?> main, List<String> options, String... arguments)
       throws IOException, InterruptedException {
+    return run(main, List.of(), options, arguments);
+  }
+
+  /** Runs a class's main method with further directories on the class path. */
+  public static List<String> run(
+      Class<?> main, List<Path> classes, List<String> options, String... arguments)
+      throws IOException, InterruptedException {
+    StringBuilder classPath = new StringBuilder(System.getProperty("java.class.path"));
+    classes.forEach(each -> classPath.append(File.pathSeparator).append(each));
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(options);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of("-cp", classPath.toString(), main.getName()));
     command.addAll(List.of(arguments));
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -21,6 +21,7 @@ import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.EntryPoint.Kind;
 import dev.synod.review.application.operation.Operation;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Target.Queue;
 import dev.synod.review.application.operation.Target.Remote;
 import dev.synod.review.application.operation.Target.Rows;
 import java.nio.file.Path;
@@ -61,6 +62,10 @@ public final class SourceSystem {
 
     boolean is(Kind kind) {
       return task == null && operation.is(kind);
+    }
+
+    boolean isHandler() {
+      return is(Kind.TASK) || is(Kind.STEP);
     }
 
     String title() {
@@ -115,6 +120,9 @@ public final class SourceSystem {
       note("Left out, because their callers are not known", point.name());
       return;
     }
+    if (operation.is(Kind.COMPENSATION)) {
+      return;
+    }
     Owner topic = null;
     if (operation.is(Kind.LISTENER)) {
       List<String> names =
@@ -167,6 +175,11 @@ public final class SourceSystem {
           && counted.add(Map.entry(to, effect.location()))) {
         latest.put(to, scope);
         found.add(use(entry, effect, to, scope.transaction().map(held::get).orElse(null)));
+      }
+      if (effect.target() instanceof Queue queue) {
+        receiversOf(entry, effect, queue)
+            .filter(each -> counted.add(Map.entry(each, effect.location())))
+            .forEach(each -> found.add(new Use(each, true, null, Keys.NONE)));
       }
     });
     commits.addAll(Commits.among(targets));
@@ -258,19 +271,36 @@ public final class SourceSystem {
                   new Owner(OwnerType.TABLE, entry.target.owner().name() + " tasks", ""),
                   "insert",
                   null);
-          case SEND ->
-              Target.publishing(
-                  remote(effect).addresses().stream()
-                      .flatMap(each -> Stream.of(entry.settings.resolved(each), each))
-                      .filter(each -> !each.matches("\\??") && topics.containsKey(each))
-                      .map(topics::get)
-                      .findFirst()
-                      .orElse(
-                          new Owner(OwnerType.TOPIC, remote(effect).client() + " messages", "")));
+          case SEND -> publishing(entry, remote(effect).addresses(), remote(effect).client());
           case MAIL -> new Target(new Owner(OwnerType.PROVIDER, "mail", ""), "send", null);
           case CALL -> effect.has(Trait.UNSENT) ? null : callee(entry, effect);
           default -> null;
         });
+  }
+
+  /** Returns the topic behind an outbox, or the handlers and steps behind a queue. */
+  private Stream<Target> receiversOf(Entry entry, Effect effect, Queue queue) {
+    return effect.has(Trait.OUTBOX)
+        ? Stream.of(publishing(entry, queue.topics(), effect.client()))
+        : entries.values().stream()
+            .filter(each ->
+                each.isHandler()
+                    && each.target.owner().equals(entry.target.owner())
+                    && queue.names().contains(each.operation.entry().trigger())
+                    && !(entry.isHandler()
+                        && (each.equals(entry)
+                            || reaches(each.target, entry.target, new HashSet<>()))))
+            .map(Entry::target);
+  }
+
+  private Target publishing(Entry entry, List<String> addresses, String client) {
+    return Target.publishing(
+        addresses.stream()
+            .flatMap(each -> Stream.of(entry.settings.resolved(each), each))
+            .filter(each -> !each.matches("\\??") && topics.containsKey(each))
+            .map(topics::get)
+            .findFirst()
+            .orElse(new Owner(OwnerType.TOPIC, client + " messages", "")));
   }
 
   private Target access(Entry entry, Effect effect, String name) {
@@ -374,7 +404,7 @@ public final class SourceSystem {
     double rate = unit * Traffic.of(entry.operation).weight;
     List<String> guessed =
         new ArrayList<>(withGuessedCalls.contains(target) ? List.of("calls") : List.of());
-    if (entry.task != null) {
+    if (entry.task != null || entry.isHandler()) {
       return new Handler(target, "", rate, open, Keys.NONE, calls, guessed);
     }
     if (entry.is(Kind.ROUTE)) {

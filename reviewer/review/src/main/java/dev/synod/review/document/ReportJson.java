@@ -108,7 +108,8 @@ public final class ReportJson {
     node.put("id", occurrence.id())
         .put("rule", occurrence.fault().rule())
         .put("message", occurrence.problem())
-        .put("fix", occurrence.fix());
+        .put("fix", occurrence.advice().fix());
+    occurrence.advice().otherFixes().forEach(node.putArray("otherFixes")::add);
     locate(occurrence.location(), node);
     occurrence.doubts().forEach(node.putArray("doubts")::add);
     source
@@ -122,7 +123,7 @@ public final class ReportJson {
         .put("subject", suspicion.subject())
         .put("message", suspicion.problem())
         .put("trigger", suspicion.fault().event())
-        .put("fix", suspicion.fix())
+        .put("fix", suspicion.advice().fix())
         .put("confirmWith", "synod hunt");
     locate(suspicion.location(), node);
     node.set(

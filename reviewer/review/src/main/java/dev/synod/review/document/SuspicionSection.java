@@ -9,6 +9,7 @@ import dev.synod.report.html.Block.Entry.Name;
 import dev.synod.report.html.Markup;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,19 +75,26 @@ record SuspicionSection(List<Suspicion> suspicions, boolean details, boolean ofC
             .filter(at -> occurrences.stream().map(Occurrence::location).noneMatch(at::equals))
             .map(this::place)
             .toList();
+    List<Detail> lines = new ArrayList<>();
+    lines.add(new Detail("Path", path(suspicion)));
+    lines.add(new Detail("Trigger", occurrences.getFirst().fault().event()));
+    lines.add(new Detail("Fix", suspicion.advice().fix()));
+    if (details) {
+      suspicion.advice().otherFixes().forEach(each -> lines.add(new Detail("Or", each)));
+    } else if (!suspicion.advice().alternatives().isEmpty()) {
+      lines.add(new Detail("Or (see --details)", suspicion.advice().otherTitles()));
+    }
+    Stream.of(
+            new Detail(
+                ids.size() == 1 ? "ID" : "IDs", Groups.some(ids, ofChange ? ids.size() : most)),
+            new Detail("Also from", Groups.some(suspicion.otherEntryPoints(), most)),
+            new Detail("Also at", Groups.some(places, most)))
+        .filter(each -> !each.text().isEmpty())
+        .forEach(lines::add);
     return new Block.Entry(
         List.of(new Name(suspicion.id(), remark(suspicion.location(), suspicion.hasLowRank()))),
         suspicion.problem(),
-        Stream.of(
-                new Detail("Path", path(suspicion)),
-                new Detail("Trigger", occurrences.getFirst().fault().event()),
-                new Detail("Fix", suspicion.fix()),
-                new Detail(
-                    ids.size() == 1 ? "ID" : "IDs", Groups.some(ids, ofChange ? ids.size() : most)),
-                new Detail("Also from", Groups.some(suspicion.otherEntryPoints(), most)),
-                new Detail("Also at", Groups.some(places, most)))
-            .filter(each -> !each.text().isEmpty())
-            .toList());
+        lines);
   }
 
   private String remark(Location at, boolean lowRank) {

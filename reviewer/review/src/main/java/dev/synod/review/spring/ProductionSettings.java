@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The properties with which an application probably runs in production. */
@@ -79,5 +80,13 @@ public final class ProductionSettings {
   /** Returns the first value that is set, with {@code ?} for what only the deployment knows. */
   public Optional<String> first(String... keys) {
     return effective.first(keys).map(value -> value.text().replace(Profile.UNKNOWN, "?"));
+  }
+
+  /** Returns the keys of the sections directly below a key. */
+  public List<String> sectionsOf(String key) {
+    return effective.keys(Pattern.quote(Profile.relaxed(key)) + "\\.[^.]+\\.[^.]+").stream()
+        .map(each -> each.substring(0, each.lastIndexOf('.')))
+        .distinct()
+        .toList();
   }
 }

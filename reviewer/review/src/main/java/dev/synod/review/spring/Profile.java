@@ -116,7 +116,7 @@ record Profile(String name, Map<String, Node> properties) {
     }
   }
 
-  private static String relaxed(String key) {
+  static String relaxed(String key) {
     return key.toLowerCase(Locale.ROOT)
         .replaceAll("\\[0]|[-_\\]]|^\\.", "")
         .replaceAll("\\.?\\[", ".");

@@ -2,7 +2,7 @@ package dev.synod.review.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.review.application.rules.Fault;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.testing.Essential;
 import dev.synod.testing.Large;
 import java.io.IOException;
@@ -26,8 +26,9 @@ class RuleCasesTest {
 
   static List<Arguments> cases() throws IOException {
     List<Arguments> cases = new ArrayList<>();
-    Stream<String> rules = Stream.of(Fault.values()).map(Fault::rule);
-    for (String file : Stream.concat(rules, Stream.of("applications")).toList()) {
+    Stream<String> rules =
+        Stream.of(FaultKind.values()).filter(FaultKind::isSuspectable).map(FaultKind::rule);
+    for (String file : Stream.concat(rules, Stream.of("applications", "starter")).toList()) {
       String text = Files.readString(SourceCase.RESOURCES.resolve("cases/" + file + ".txt"));
       Stream.of(text.split("(?m)^=== ", -1))
           .skip(1)

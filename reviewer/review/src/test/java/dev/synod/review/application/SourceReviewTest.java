@@ -2,8 +2,8 @@ package dev.synod.review.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.project.Service;
-import dev.synod.review.application.rules.Fault;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.testing.Large;
@@ -97,7 +97,7 @@ class SourceReviewTest {
             "INVALID_FILE Broken.java", "KOTLIN Other.kt", "UNKNOWN_EFFECTS App.java");
     assertThat(review.unread()).anyMatch(each -> each.detail().contains("Printer"));
     assertThat(review.untracedClients()).containsExactly("Bank");
-    assertThat(review.suspicions()).map(Suspicion::fault).containsExactly(Fault.UNSAFE_RETRY);
+    assertThat(review.suspicions()).map(Suspicion::fault).containsExactly(FaultKind.UNSAFE_RETRY);
   }
 
   @ParameterizedTest
@@ -241,7 +241,7 @@ class SourceReviewTest {
     SourceReview review = SourceReview.of(() -> List.of(service));
 
     assertThat(review.unread()).map(SourceReview.Unread::detail).containsExactly("GET /");
-    assertThat(review.suspicions()).map(Suspicion::fault).containsExactly(Fault.UNSAFE_RETRY);
+    assertThat(review.suspicions()).map(Suspicion::fault).containsExactly(FaultKind.UNSAFE_RETRY);
   }
 
   @Test

@@ -324,4 +324,26 @@ class SourceSystemTest {
     assertThat(system.dataClasses()).hasSize(64);
     assertThat(system.transactions()).isNotEmpty();
   }
+
+  @Test
+  void theCallsOfAHandlerAndTheTopicOfAnOutboxAreKept() throws Exception {
+    shop(
+        """
+        dev.synod.patterns.task.Tasks<Book> tasks;
+        dev.synod.kafka.KafkaOutbox<String, String> outbox;
+        @Bean dev.synod.patterns.task.Tasks<Book> charges(dev.synod.patterns.task.TaskQueues all) {
+          return all.of("charge", Book.class, (book, task) -> http.put("https://bank/pay", book));
+        }
+        @PostMapping("/buy") @Transactional public void buy(Book book) {
+          tasks.add(book.isbn, books.save(book));
+          outbox.send(book.isbn, new ProducerRecord<>("sold", book.isbn));
+        }
+        @KafkaListener(topics = "sold") public void count(String isbn) { books.findByIsbn(isbn); }
+        """);
+
+    Requirements system = derived();
+
+    assertThat(calls(system, "shop.post-buy")).contains("shop.task-charge", "sold");
+    assertThat(calls(system, "shop.task-charge")).singleElement().asString().startsWith("bank");
+  }
 }

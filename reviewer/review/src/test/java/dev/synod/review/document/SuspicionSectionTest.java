@@ -2,12 +2,13 @@ package dev.synod.review.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.design.document.DocumentException;
 import dev.synod.engines.store.Location;
 import dev.synod.findings.Acceptances.Acceptance;
 import dev.synod.findings.Glob;
 import dev.synod.review.application.SourceReview;
-import dev.synod.review.application.rules.Fault;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.discovery.Discovery;
@@ -22,13 +23,22 @@ import org.junit.jupiter.api.Test;
 /** Reports a group whose second occurrence has another cause, another rule and a low rank. */
 class SuspicionSectionTest {
   private static final Location AT = new Location("Desk.java", 1, "");
-  private static final Occurrence SEND = occurrence(Fault.DUAL_WRITE, "Kafka", List.of());
+  private static final Occurrence SEND = occurrence(FaultKind.DUAL_WRITE, "Kafka", List.of());
   private static final Occurrence CALL =
-      occurrence(Fault.CALL_IN_TRANSACTION, "Mail", List.of("A guess."));
+      occurrence(FaultKind.CALL_IN_TRANSACTION, "Mail", List.of("A guess."));
 
-  private static Occurrence occurrence(Fault fault, String cause, List<String> doubts) {
+  private static Occurrence occurrence(FaultKind fault, String cause, List<String> doubts) {
     return new Occurrence(
-        fault, cause, "send", "Desk.pay", AT, "A problem.", "A fix.", List.of(), List.of(), doubts);
+        fault,
+        cause,
+        "send",
+        "Desk.pay",
+        AT,
+        "A problem.",
+        Advice.of(fault),
+        List.of(),
+        List.of(),
+        doubts);
   }
 
   private static Report accepting(String id, LocalDate until) throws DocumentException {

@@ -3,7 +3,6 @@ package dev.synod.review.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.findings.Acceptances;
-import dev.synod.review.application.rules.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,6 @@ class RuleTableTest {
 
     assertThat(RuleTable.RULES.keySet())
         .containsAll(named)
-        .containsAll(Stream.of(Fault.values()).map(Fault::rule).toList())
         .contains(Acceptances.NOT_JUDGED, Acceptances.NOT_READ);
     assertThat(named).contains("torn-pages");
   }

@@ -1,10 +1,13 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.outcome.Difference;
 import dev.synod.report.html.Words;
+import dev.synod.review.application.rules.Occurrence;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -19,11 +22,20 @@ import org.jspecify.annotations.Nullable;
  * The alarms of one cause. Depending on the most certain of them, it is shown as a finding, a
  * question or a note.
  *
- * @param ids the names by which it can be accepted; reports show the first
+ * @param ids the names by which it can be accepted; files for programs show the first
  * @param sightings beginning with the most certain
  * @param acceptance the team's reason for accepting it; null if it is open
+ * @param confirmed the suspected fault that this finding confirms; null if there is none
  */
-record Cause(List<String> ids, List<Sighting> sightings, @Nullable String acceptance) {
+record Cause(
+    List<String> ids,
+    List<Sighting> sightings,
+    @Nullable String acceptance,
+    @Nullable Occurrence confirmed) {
+
+  Cause(List<String> ids, List<Sighting> sightings, @Nullable String acceptance) {
+    this(ids, sightings, acceptance, null);
+  }
 
   private static final Comparator<Sighting> MOST_TELLING_FIRST =
       Comparator.comparingInt((Sighting each) -> each.alarm().conditions().size())
@@ -41,6 +53,31 @@ record Cause(List<String> ids, List<Sighting> sightings, @Nullable String accept
 
   String id() {
     return ids.getFirst();
+  }
+
+  /** Returns the ID that the fault has in a review too, or else that of the hunt. */
+  String name() {
+    return confirmed == null ? id() : confirmed.id();
+  }
+
+  /** Returns all IDs by which a user can select or accept the fault. */
+  List<String> names() {
+    return Stream.concat(Stream.of(name()), ids.stream()).distinct().toList();
+  }
+
+  Cause confirming(Occurrence suspected) {
+    return new Cause(ids, sightings, acceptance, suspected);
+  }
+
+  /** Returns the advice that follows from the runs alone. */
+  Advice diagnosedAdvice() {
+    Alarm.Anomaly anomaly = alarm().anomaly();
+    // The attempts of one request may race, but a lock would leave both of their effects.
+    return anomaly == null
+            || (check() == Check.RETRY
+                && anomaly.advice().kind().trigger() == FaultKind.Trigger.RACE)
+        ? Advice.of(check().kind())
+        : anomaly.advice();
   }
 
   /** Returns the ID without the name of its rule. */
@@ -84,8 +121,8 @@ record Cause(List<String> ids, List<Sighting> sightings, @Nullable String accept
 
   Cause accepted(Map<String, String> reasons) {
     String reason =
-        ids.stream().map(reasons::get).filter(Objects::nonNull).findFirst().orElse(null);
-    return new Cause(ids, sightings, reason);
+        names().stream().map(reasons::get).filter(Objects::nonNull).findFirst().orElse(null);
+    return new Cause(ids, sightings, reason, confirmed);
   }
 
   /** The titles of its trials, beginning with that of the example. Lesser alarms are marked. */
@@ -137,11 +174,6 @@ record Cause(List<String> ids, List<Sighting> sightings, @Nullable String accept
     return what
         + (change.column().isEmpty() ? "" : change.column() + " is ")
         + "%s, but %s in the serial order".formatted(change.observed(), change.serial());
-  }
-
-  String fix() {
-    Alarm.Anomaly anomaly = alarm().anomaly();
-    return anomaly == null ? check().fix() : anomaly.fix();
   }
 
   /** The line to show. A commit by a proxy has none, but names the method. */

@@ -1,5 +1,6 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.findings.Rule;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Trial;
@@ -11,45 +12,19 @@ import dev.synod.review.findings.Wording;
  * failure come first.
  */
 enum Check {
-  RACE(
-      "Race condition",
-      "Concurrent requests have a result that no serial order has.",
-      "Make the read and the write one atomic step: use a conditional UPDATE, a unique constraint,"
-          + " a @Version column, or SELECT … FOR UPDATE in one transaction."),
-  DEADLOCK(
-      "Database deadlock",
-      "Concurrent requests deadlock, and the error reaches the caller.",
-      "Lock rows in the same order in every transaction, and retry the one that is aborted."),
-  REFUSAL(
-      "Failed request leaves changes",
-      "A request fails, but some of its changes remain.",
-      "Make the changes in one transaction that the failure rolls back. By default, @Transactional"
-          + " commits after a checked exception, unless rollbackFor names it."),
-  RETRY(
-      "Retry is not idempotent",
-      "A request that is repeated with its idempotency key does not have the result of one"
-          + " request.",
-      "Store the key under a unique constraint, in the transaction that has the effect, and return"
-          + " the stored result for a known key."),
-  REDELIVERY(
-      "Message is lost or processed twice",
-      "After a redelivery or a fault, the effect of a message is lost or repeated.",
-      "Store the message ID under a unique constraint, in the transaction that has the effect, and"
-          + " acknowledge the message only after the commit."),
-  CRASH(
-      "Partial result after a fault",
-      "After a crash or another fault, the work of a request is neither complete nor undone.",
-      "Make all changes in one transaction. If some are in another system, commit a record of the"
-          + " remaining work and resume from it, as an outbox or a saga does.");
+  RACE("Race condition", FaultKind.RACE),
+  DEADLOCK("Database deadlock", FaultKind.DEADLOCK),
+  REFUSAL("Failed request leaves changes", FaultKind.PARTIAL_FAILURE),
+  RETRY("Retry is not idempotent", FaultKind.REPEATED_REQUEST),
+  REDELIVERY("Message is lost or processed twice", FaultKind.CONSUMER_NOT_IDEMPOTENT),
+  CRASH("Partial result after a fault", FaultKind.PARTIAL_FAILURE);
 
   private final String title;
-  private final String description;
-  private final String fix;
+  private final FaultKind kind;
 
-  Check(String title, String description, String fix) {
+  Check(String title, FaultKind kind) {
     this.title = title;
-    this.description = description;
-    this.fix = fix;
+    this.kind = kind;
   }
 
   static Check of(Trial.Kind kind, Alarm.Symptom symptom) {
@@ -73,11 +48,11 @@ enum Check {
 
   Rule rule(Alarm.Certainty certainty) {
     String doubt = certainty == Alarm.Certainty.FINDING ? "" : " (may be harmless)";
-    return new Rule(key(certainty), title + doubt, description, fix);
+    return new Rule(key(certainty), title + doubt, kind.explanation());
   }
 
-  /** The fix if no anomaly was recognized. */
-  String fix() {
-    return fix;
+  /** The kind of fault if no anomaly was recognized. */
+  FaultKind kind() {
+    return kind;
   }
 }

@@ -1,5 +1,6 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.Advice;
 import dev.synod.findings.Acceptances;
 import dev.synod.junit.hunt.result.Alarm.Certainty;
 import dev.synod.junit.hunt.result.Operation;
@@ -78,7 +79,7 @@ public final class HuntDocument {
             Part.whole(Priority.SCREEN, () -> Markup.all(head, details ? reach() : shortReach())),
             section("Findings", Priority.SCREEN, report.open(Certainty.FINDING), this::finding),
             section("Questions", Priority.SCREEN, report.open(Certainty.QUESTION), this::doubt),
-            suspicions("Suspected in the source", report.verifications()),
+            suspicions("Suspected in the source", report.remainingSuspicions()),
             section("Notes", Priority.DETAIL, report.open(Certainty.NOTE), this::doubt),
             section("Accepted", Priority.DETAIL, report.accepted(), HuntDocument::acceptance),
             skipped(),
@@ -124,24 +125,45 @@ public final class HuntDocument {
   private Markup finding(Cause cause) {
     List<Cause> all = report.open(Certainty.FINDING);
     boolean whole = details || cause.equals(all.getFirst());
+    Advice advice = report.adviceFor(cause);
     Cause same =
-        whole ? cause : all.get(all.stream().map(Cause::fix).toList().indexOf(cause.fix()));
+        whole
+            ? cause
+            : all.stream()
+                .filter(each -> report.adviceFor(each).fix().equals(advice.fix()))
+                .findFirst()
+                .orElseThrow();
     List<Detail> lines =
         new ArrayList<>(whole ? evidence(cause) : plain(report.reservations(cause)));
-    lines.add(detail("Fix", same.equals(cause) ? cause.fix() : "As for " + same.id()));
+    lines.addAll(
+        same.equals(cause) ? fixes(advice) : List.of(detail("Fix", "As for " + same.name())));
     return entry(cause, cause.message(), lines);
+  }
+
+  private List<Detail> fixes(Advice advice) {
+    List<Detail> lines = new ArrayList<>(List.of(detail("Fix", advice.fix())));
+    if (details) {
+      advice.otherFixes().forEach(each -> lines.add(detail("Or", each)));
+    } else if (!advice.alternatives().isEmpty()) {
+      lines.add(detail("Or (see the details)", advice.otherTitles()));
+    }
+    return lines;
   }
 
   private Markup doubt(Cause cause) {
     List<Detail> lines = new ArrayList<>(plain(cause.doubts()));
     lines.addAll(evidence(cause));
+    if (cause.alarm().anomaly() != null) {
+      lines.addAll(fixes(report.adviceFor(cause)));
+    }
     return entry(cause, lines.removeFirst().text(), details ? lines : List.of());
   }
 
   private Markup entry(Cause cause, String text, List<Detail> lines) {
     String origin = cause.restsOnGeneratedRequests() ? " [generated]" : "";
     String remark = "(" + report.location(cause) + ")" + origin;
-    return new Block.Entry(List.of(new Name(cause.id(), oneLine(remark))), oneLine(text), lines);
+    return new Block.Entry(
+        List.of(new Name(oneLine(cause.name()), oneLine(remark))), oneLine(text), lines);
   }
 
   private List<Detail> evidence(Cause cause) {
@@ -151,6 +173,9 @@ public final class HuntDocument {
     lines.add(detail("Trials", String.join("; ", first(cause.trials()))));
     if (details) {
       lines.add(detail("From", String.join(", ", cause.tests())));
+      if (cause.confirmed() != null) {
+        lines.add(detail("Alias", cause.id()));
+      }
     }
     List<String> trace =
         details ? cause.alarm().trace().lines().toList() : ShortTrace.of(cause.alarm());
@@ -162,7 +187,9 @@ public final class HuntDocument {
 
   private Part<Priority> suspicions(String heading, List<Verification> all) {
     List<String> results =
-        all.stream().map(each -> each.suspicion().id() + ": " + brief(each.summary())).toList();
+        all.stream()
+            .map(each -> each.suspicion().id() + ": " + brief(each.summary(report)))
+            .toList();
     return details
         ? section(heading, Priority.DETAIL, all, this::suspicion)
         : section(heading, Priority.SCREEN, first(results), HuntDocument::bullet);
@@ -174,7 +201,7 @@ public final class HuntDocument {
     return new Block.Entry(
         List.of(new Name(oneLine(suspicion.id()), oneLine(where))),
         oneLine(suspicion.problem()),
-        List.of(detail("Result", verification.summary())));
+        List.of(detail("Result", verification.summary(report))));
   }
 
   /** Without a result, the largest gap of each kind is the best explanation on a screen. */
@@ -191,7 +218,7 @@ public final class HuntDocument {
   }
 
   private static Markup acceptance(Cause cause) {
-    return line("  ", cause.id() + ": " + cause.acceptance());
+    return line("  ", cause.name() + ": " + cause.acceptance());
   }
 
   private Optional<String> nextStep() {

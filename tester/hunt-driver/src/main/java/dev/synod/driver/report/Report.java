@@ -1,5 +1,7 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.design.architecture.Formatting;
 import dev.synod.engines.store.Location;
 import dev.synod.findings.Acceptances;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +79,64 @@ public record Report(
             .flatMap(each -> Stream.concat(Stream.of(each.id()), idsIn(each)))
             .toList();
     return new Report(
-        result,
-        Sources.of(result.project(), result.root()),
-        Reach.of(result),
-        found.stream().map(each -> each.accepted(accepted.reasons())).toList(),
-        Acceptances.ofReview(settings.accepted(), List.of(), List.of(), suspected, today).reasons(),
-        Gap.of(result),
-        warnings(result, accepted),
-        List.of());
+            result,
+            Sources.of(result.project(), result.root()),
+            Reach.of(result),
+            found.stream().map(each -> each.accepted(accepted.reasons())).toList(),
+            Acceptances.ofReview(settings.accepted(), List.of(), List.of(), suspected, today)
+                .reasons(),
+            Gap.of(result),
+            warnings(result, accepted),
+            List.of())
+        .withConfirmedFaults(settings, today);
+  }
+
+  /**
+   * Gives each finding the ID of the suspicion that it confirms. Only that exact ID accepts the
+   * finding, because a pattern was written for suspicions that nobody had seen happen.
+   */
+  private Report withConfirmedFaults(Settings settings, LocalDate today) {
+    Map<String, String> exact = new HashMap<>();
+    settings.accepted().stream()
+        .filter(each -> !today.isAfter(each.until()))
+        .forEach(each -> exact.put(each.finding().text(), each.reason()));
+    List<String> notes = new ArrayList<>(warnings);
+    List<Cause> linked = new ArrayList<>();
+    for (Cause each : Verification.linkFindings(this)) {
+      boolean accepted = each.acceptance() == null && exact.containsKey(each.name());
+      if (accepted) {
+        notes.add("The accepted fault " + each.name() + " is confirmed.");
+      }
+      linked.add(accepted ? each.accepted(exact) : each);
+    }
+    return new Report(result, sources, reach, linked, acceptedSuspicions, gaps, notes, written);
+  }
+
+  /**
+   * Returns the advice for a finding, which is that of the review if the review has suspected the
+   * fault.
+   */
+  Advice adviceFor(Cause finding) {
+    Occurrence suspected = finding.confirmed();
+    Advice diagnosed = finding.diagnosedAdvice();
+    if (suspected != null
+        && (finding.check() != Check.RETRY
+            || suspected.advice().kind().trigger() != FaultKind.Trigger.RACE)) {
+      return result.suspicions().all().stream()
+          .filter(each -> each.occurrences().contains(suspected))
+          .findFirst()
+          .orElseThrow()
+          .adviceAt(suspected);
+    }
+    return diagnosed.completedBy(result.suspicions().factsOf(finding.example().operations()));
+  }
+
+  /** Returns the results for the suspicions of which some occurrence is not shown as a finding. */
+  List<Verification> remainingSuspicions() {
+    List<String> shown = findings.stream().map(Cause::name).toList();
+    return verifications().stream()
+        .filter(each -> !idsIn(each.suspicion()).allMatch(shown::contains))
+        .toList();
   }
 
   /**
@@ -224,7 +277,7 @@ public record Report(
     Suspicion suspicion = verification.suspicion();
     boolean eachAccepted = idsIn(suspicion).allMatch(acceptedSuspicions::containsKey);
     return suspicion
-        .finding(Level.UNKNOWN, sources::relativize, "Result: " + verification.summary())
+        .finding(Level.UNKNOWN, sources::relativize, "Result: " + verification.summary(this))
         .accepted(
             acceptedSuspicions.get(
                 eachAccepted ? suspicion.occurrences().getFirst().id() : suspicion.id()));
@@ -248,7 +301,8 @@ public record Report(
         };
     String message = level.isError() ? cause.message() : String.join(" ", cause.doubts());
     Rule rule = cause.check().rule(cause.certainty());
-    return Finding.of(rule, cause.subject(), location(cause), level, message, cause.fix(), "")
+    return Finding.of(
+            rule, cause.subject(), location(cause), level, message, adviceFor(cause).fix(), "")
         .withEvidence(evidence)
         .accepted(cause.acceptance());
   }

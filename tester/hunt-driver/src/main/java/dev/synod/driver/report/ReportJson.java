@@ -5,6 +5,7 @@ import static dev.synod.findings.FindingJson.locate;
 import static dev.synod.findings.FindingJson.object;
 import static dev.synod.findings.FindingJson.putUnlessEmpty;
 
+import dev.synod.core.fault.Advice;
 import dev.synod.engines.store.Location;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
@@ -97,7 +98,10 @@ public final class ReportJson {
   private static void finding(Report report, Cause finding, ObjectNode node) {
     Alarm alarm = finding.alarm();
     Location location = report.location(finding);
+    Advice advice = report.adviceFor(finding);
     node.put("id", finding.id())
+        .put("fault", finding.name())
+        .put("kind", advice.kind().rule())
         .put("rule", finding.check().key(finding.certainty()))
         .put("subject", finding.subject())
         .put("level", Wording.key(finding.certainty()))
@@ -113,7 +117,8 @@ public final class ReportJson {
     node.set(
         "fixes",
         array(
-            List.of(finding.fix()), (fix, each) -> locate(location, each.put("instruction", fix))));
+            List.of(advice.fix()), (fix, each) -> locate(location, each.put("instruction", fix))));
+    advice.otherFixes().forEach(node.putArray("otherFixes")::add);
     node.set("trials", array(finding.sightings(), ReportJson::sighting));
     putUnlessEmpty(node, "accepted", Objects.requireNonNullElse(finding.acceptance(), ""));
   }

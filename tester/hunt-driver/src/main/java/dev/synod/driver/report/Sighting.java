@@ -1,6 +1,6 @@
 package dev.synod.driver.report;
 
-import dev.synod.junit.diagnosis.Account;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
@@ -35,8 +35,12 @@ record Sighting(Trial trial, Alarm alarm) {
   }
 
   boolean isLostUpdate() {
+    return shows(FaultKind.LOST_UPDATE);
+  }
+
+  boolean shows(FaultKind kind) {
     Alarm.Anomaly anomaly = alarm.anomaly();
-    return anomaly != null && new Account.Cause(anomaly.title(), "", "").isLostUpdate();
+    return anomaly != null && anomaly.advice().kind() == kind;
   }
 
   boolean isPair() {

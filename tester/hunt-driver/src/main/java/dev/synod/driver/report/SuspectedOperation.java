@@ -1,14 +1,13 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.engines.store.Location;
-import dev.synod.junit.diagnosis.Account;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.application.operation.EntryPoint;
-import dev.synod.review.application.rules.Fault;
 import dev.synod.review.application.rules.Occurrence.Caller;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,9 +22,9 @@ import java.util.stream.Stream;
  * @param names the names of the entry point in trials: its own, and that of its handler if a test
  *     calls the handler directly
  */
-record SuspectedOperation(Fault fault, Caller caller, List<String> names) {
+record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
 
-  static SuspectedOperation of(Fault fault, Caller caller, HuntResult result) {
+  static SuspectedOperation of(FaultKind fault, Caller caller, HuntResult result) {
     EntryPoint entry = caller.entry();
     // Of several overloads, the entry point is the one whose body follows its declaration.
     Optional<Place> handler =
@@ -73,8 +72,8 @@ record SuspectedOperation(Fault fault, Caller caller, List<String> names) {
     boolean sequential =
         trial.kind() == Trial.Kind.RETRY && caller.entry().kind() == EntryPoint.Kind.LISTENER;
     return Verification.trialsFor(fault).contains(trial.kind())
-        && !(sequential && fault.trigger() == Fault.Trigger.RACE)
-        && (fault != Fault.JOB_ON_EVERY_REPLICA || names.containsAll(trial.operations()));
+        && !(sequential && fault.trigger() == FaultKind.Trigger.RACE)
+        && (fault != FaultKind.JOB_ON_EVERY_REPLICA || names.containsAll(trial.operations()));
   }
 
   /**
@@ -87,8 +86,8 @@ record SuspectedOperation(Fault fault, Caller caller, List<String> names) {
         || seen.check() == Check.DEADLOCK
         || !hasTrigger(trial)
         || !agreesOnRepetition(seen)
-        || (fault == Fault.CHECK_THEN_INSERT
-            && isLostUpdate(seen.alarm())
+        || (fault == FaultKind.CHECK_THEN_INSERT
+            && seen.isLostUpdate()
             && !hasTable(seen.alarm()))) {
       return false;
     }
@@ -105,18 +104,14 @@ record SuspectedOperation(Fault fault, Caller caller, List<String> names) {
             .allMatch(other -> overwritesTable(seen) && !other.overwritesTable(seen));
   }
 
-  private static boolean isLostUpdate(Alarm alarm) {
-    Alarm.Anomaly anomaly = alarm.anomaly();
-    return anomaly != null && new Account.Cause(anomaly.title(), "", "").isLostUpdate();
-  }
-
   /** One kind of trial shows both lost and repeated effects, which are different faults. */
   private boolean agreesOnRepetition(Sighting seen) {
-    Alarm.Anomaly anomaly = seen.alarm().anomaly();
+
     boolean repeated =
         seen.check() == Check.RETRY
-            || (anomaly != null && new Account.Cause(anomaly.title(), "", "").isRepetition());
-    return (fault == Fault.UNSAFE_RETRY || fault.trigger() == Fault.Trigger.REDELIVERY)
+            || seen.shows(FaultKind.UNSAFE_RETRY)
+            || seen.shows(FaultKind.CONSUMER_NOT_IDEMPOTENT);
+    return (fault == FaultKind.UNSAFE_RETRY || fault.trigger() == FaultKind.Trigger.REDELIVERY)
         ? repeated
         : !repeated || seen.check() != Check.REDELIVERY;
   }
@@ -138,14 +133,15 @@ record SuspectedOperation(Fault fault, Caller caller, List<String> names) {
     List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
     return alarm.changes().stream()
         .filter(each ->
-            fault != (each.column().isEmpty() ? Fault.LOST_UPDATE : Fault.CHECK_THEN_INSERT))
+            fault
+                != (each.column().isEmpty() ? FaultKind.LOST_UPDATE : FaultKind.CHECK_THEN_INSERT))
         .anyMatch(each -> tables.contains(stemOf(each.subject())));
   }
 
   /** Two requests that store one value, such as a sold seat, leave no difference in that table. */
   private boolean overwritesTable(Sighting seen) {
     List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
-    return fault == Fault.LOST_UPDATE
+    return fault == FaultKind.LOST_UPDATE
         && seen.alarm().steps().stream()
             .filter(Alarm.Step::marked)
             .map(Alarm.Step::updates)

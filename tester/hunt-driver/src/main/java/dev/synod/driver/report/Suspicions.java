@@ -1,9 +1,11 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.Fact;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Suspect;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.application.SourceReview;
+import dev.synod.review.application.rules.CodeFacts;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.discovery.Discovery;
@@ -23,8 +25,32 @@ import java.util.stream.Stream;
  * The faults that a review suspects in the source of a hunted project.
  *
  * @param warnings says so if the source could not be read
+ * @param applications the operations in the source, by which the advice fits the code
  */
-public record Suspicions(List<Suspicion> all, List<String> warnings) {
+public record Suspicions(
+    List<Suspicion> all, List<String> warnings, List<SourceReview.Application> applications) {
+
+  public Suspicions(List<Suspicion> all, List<String> warnings) {
+    this(all, warnings, List.of());
+  }
+
+  /**
+   * Returns the facts about the operations that have one of some names, or that call a method of
+   * such a name.
+   */
+  List<Fact> factsOf(List<String> names) {
+    List<String> plain = names.stream().map(Operation::plainName).toList();
+    return applications.stream()
+        .flatMap(application ->
+            application.operations().stream()
+                .filter(each ->
+                    plain.contains(each.entry().name())
+                        || each.effects().stream()
+                            .flatMap(effect -> effect.scope().outward())
+                            .anyMatch(scope -> plain.contains(scope.name())))
+                .flatMap(each -> CodeFacts.of(application.service(), each).stream()))
+        .toList();
+  }
 
   /** Reads the source of a whole build, and keeps what concerns one of its projects. */
   public static Suspicions read(Path project, Path root, Duration limit) {
@@ -47,7 +73,8 @@ public record Suspicions(List<Suspicion> all, List<String> warnings) {
             .toList(),
         review.unread().stream().anyMatch(each -> each.reason() == SourceReview.Reason.INVALID_FILE)
             ? List.of("Some source was not read for suspicions. For the reasons, run synod review.")
-            : List.of());
+            : List.of(),
+        review.applications());
   }
 
   /** Runs the review in its own thread, so that neither an error nor a delay ends the hunt. */

@@ -78,7 +78,7 @@ public final class TestFiles {
     unknown.removeAll(List.of(ALL, SKELETON));
     List<Cause> open = report.open(Alarm.Certainty.FINDING);
     for (Cause finding : report.findings()) {
-      if (unknown.removeAll(finding.ids()) || (wanted.contains(ALL) && open.contains(finding))) {
+      if (unknown.removeAll(finding.names()) || (wanted.contains(ALL) && open.contains(finding))) {
         switch (finding.test()) {
           case Alarm.Source source -> write(finding.id(), source, chosen);
           case Alarm.Unwritten(String why) ->

@@ -1,14 +1,19 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.design.architecture.Formatting;
 import dev.synod.findings.Credentials;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Trial;
-import dev.synod.review.application.rules.Fault;
+import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +33,7 @@ record Verification(
   }
 
   /** Returns the kinds of trial that have the trigger of a fault. */
-  static List<Trial.Kind> trialsFor(Fault fault) {
+  static List<Trial.Kind> trialsFor(FaultKind fault) {
     return switch (fault.trigger()) {
       case RACE -> List.of(Trial.Kind.RACE, Trial.Kind.RETRY);
       case FAILURE -> List.of(Trial.Kind.CRASH, Trial.Kind.REDELIVERY);
@@ -86,6 +91,41 @@ record Verification(
     return new Verification(suspicion, Status.NOT_TRIED, List.of(), 0, reason);
   }
 
+  /**
+   * Returns the findings of a report, each with the occurrence that no earlier finding confirms.
+   */
+  static List<Cause> linkFindings(Report report) {
+    List<Verification> confirmed =
+        report.verifications().stream().filter(each -> each.status == Status.CONFIRMED).toList();
+    Set<Occurrence> taken = new HashSet<>();
+    List<Cause> linked = new ArrayList<>();
+    for (Cause finding : report.findings()) {
+      List<Occurrence> candidates =
+          confirmed.stream()
+              .filter(each -> each.findings.contains(finding.id()))
+              .flatMap(each -> each.suspicion.occurrences().stream())
+              .filter(each -> shows(finding, each, report, false))
+              .toList();
+      // Without a line, only a single candidate is known to be the same fault.
+      linked.add(
+          candidates.stream()
+              .filter(each -> candidates.size() == 1 || shows(finding, each, report, true))
+              .findFirst()
+              .filter(taken::add)
+              .map(finding::confirming)
+              .orElse(finding));
+    }
+    return linked;
+  }
+
+  private static boolean shows(Cause finding, Occurrence suspected, Report report, boolean byLine) {
+    return suspected.callers().stream()
+        .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
+        .anyMatch(each ->
+            finding.sightings().stream()
+                .anyMatch(seen -> each.explains(seen) && (!byLine || each.hasLine(seen.alarm()))));
+  }
+
   private static List<String> idsOf(Report report, Predicate<Sighting> matches) {
     return report.findings().stream()
         .filter(each -> each.sightings().stream().anyMatch(matches))
@@ -111,8 +151,12 @@ record Verification(
   }
 
   /** Returns a phrase such as "not reproduced in 25 runs". */
-  String summary() {
-    String ids = String.join(", ", findings);
+  String summary(Report report) {
+    String ids =
+        report.findings().stream()
+            .filter(each -> findings.contains(each.id()))
+            .map(Cause::name)
+            .collect(Collectors.joining(", "));
     return switch (status) {
       case CONFIRMED -> "confirmed by " + ids;
       case NOT_REPRODUCED ->

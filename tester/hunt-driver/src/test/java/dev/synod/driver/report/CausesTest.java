@@ -13,6 +13,8 @@ import static dev.synod.driver.report.Entries.trial;
 import static dev.synod.driver.report.Entries.tried;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Alarm.Certainty;
 import dev.synod.junit.hunt.result.Alarm.Symptom;
@@ -91,7 +93,7 @@ class CausesTest {
 
   @Test
   void anIdDependsNeitherOnLinesNorOnTheAnomalyNorOnTheRequestThatIsBlamed() {
-    Alarm.Anomaly other = new Alarm.Anomaly("check-then-act", "", "");
+    Alarm.Anomaly other = new Alarm.Anomaly(Advice.of(FaultKind.CHECK_THEN_INSERT), "");
 
     assertThat(ids(tried(race(WITHDRAW, WITHDRAW), rows("wallet", other, at("debit", 77)))))
         .isEqualTo(ids(tried(race(WITHDRAW, WITHDRAW), rows("ledger", null))))

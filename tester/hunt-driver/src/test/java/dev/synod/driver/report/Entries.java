@@ -1,5 +1,8 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Alarm.Certainty;
 import dev.synod.junit.hunt.result.Alarm.Symptom;
@@ -28,7 +31,7 @@ public final class Entries {
       """;
 
   public static final Alarm.Anomaly LOST_UPDATE =
-      new Alarm.Anomaly("lost update", "a overwrote the update by b.", "Add a @Version column.");
+      new Alarm.Anomaly(Advice.of(FaultKind.LOST_UPDATE, Fact.SQL), "a overwrote the update by b.");
 
   private Entries() {}
 

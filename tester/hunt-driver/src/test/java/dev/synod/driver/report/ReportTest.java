@@ -16,6 +16,9 @@ import static dev.synod.driver.report.Entries.trial;
 import static dev.synod.driver.report.Entries.tried;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.driver.report.HuntResult.End;
 import dev.synod.driver.report.Report.Outcome;
 import dev.synod.engines.store.Location;
@@ -29,7 +32,6 @@ import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.review.application.operation.EntryPoint;
-import dev.synod.review.application.rules.Fault;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
 import dev.synod.review.findings.Settings;
@@ -148,7 +150,7 @@ class ReportTest {
   }
 
   /** Suspects a fault in line 19, below a handler that is declared in line 10. */
-  private void suspect(Fault fault, String operation, String table) {
+  private void suspect(FaultKind fault, String operation, String table) {
     Location line = new Location(project.resolve(SOURCE).toString(), 19, "");
     var entry =
         new EntryPoint(
@@ -171,7 +173,7 @@ class ReportTest {
                     "Wallets.withdraw",
                     line,
                     "No lock is held.",
-                    "",
+                    Advice.of(fault, Fact.SQL),
                     List.of(),
                     List.of(caller),
                     List.of())));
@@ -183,7 +185,6 @@ class ReportTest {
       delimiter = '|',
       textBlock =
           """
-          LOST_UPDATE        | withdraw | WalletEntity | confirmed by hunt:POST
           LOST_UPDATE        | withdraw | Fee          | not reproduced in 25 runs, but see hunt:
           CHECK_THEN_INSERT  | withdraw | Wallet       | not reproduced in 25 runs
           LOST_UPDATE        | deposit  | Wallet       | not tried, because no test calls it
@@ -194,7 +195,7 @@ class ReportTest {
           """)
   @Large
   void aFindingConfirmsOnlyASuspicionOfItsOperationTriggerAndTable(
-      Fault fault, String action, String table, String result) throws Exception {
+      FaultKind fault, String action, String table, String result) throws Exception {
     addWithdrawal(Entries.lostUpdate(at("withdraw", 19)));
     add(endpoints(DEPOSIT), new Entry.Planned(List.of(trial(Trial.Kind.CRASH, 1, WITHDRAW))));
     suspect(fault, "POST /wallets/{id}/" + action, table);
@@ -228,14 +229,14 @@ class ReportTest {
                 steps,
                 false,
                 List.of())));
-    suspect(Fault.LOST_UPDATE, WITHDRAW, "Wallet");
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Wallet");
 
     assertThat(json().at("/suspicions/0/status").asString()).isEqualTo(status);
   }
 
   @ParameterizedTest
   @CsvSource({"MESSAGE_DROPPED, confirmed", "CONSUMER_NOT_IDEMPOTENT, not-reproduced"})
-  void aLostMessageDoesNotConfirmARepeatedOne(Fault fault, String status) throws Exception {
+  void aLostMessageDoesNotConfirmARepeatedOne(FaultKind fault, String status) throws Exception {
     add(tried(trial(Trial.Kind.REDELIVERY, 1, "Wallets.withdraw"), Entries.rows("wallet", null)));
     suspect(fault, "Wallets.withdraw", "Wallet");
 
@@ -249,7 +250,7 @@ class ReportTest {
             List.of(
                 new Operation(Operation.Kind.ENDPOINT, WITHDRAW, at("withdraw", 12), List.of()))));
     addWithdrawal();
-    suspect(Fault.LOST_UPDATE, "POST /${prefix}/withdraw", "Wallet");
+    suspect(FaultKind.LOST_UPDATE, "POST /${prefix}/withdraw", "Wallet");
 
     assertThat(strictOutcome()).isEqualTo(Outcome.NO_VIOLATION_FOUND);
     assertThat(details()).contains("(" + SOURCE + ":19)", "No lock is held.");
@@ -260,7 +261,7 @@ class ReportTest {
   @Test
   void sarifHasTheResultOfEachSuspicionAsANote() throws Exception {
     addWithdrawal();
-    suspect(Fault.LOST_UPDATE, WITHDRAW, "Wallet");
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Wallet");
 
     JsonNode result = sarif().at("/runs/0/results/0");
     assertThat(result.at("/ruleId").asString()).isEqualTo("lost-update");
@@ -282,27 +283,46 @@ class ReportTest {
         new Entry.Declared(
             List.of(new Operation(Operation.Kind.ENDPOINT, WITHDRAW, other, List.of()))));
     addWithdrawal(Entries.lostUpdate(other));
-    suspect(Fault.LOST_UPDATE, WITHDRAW, "Wallet");
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Wallet");
 
     assertThat(screen()).contains("Wallet:lost-update: not tried");
   }
 
   @Test
+  @Large
+  void aConfirmedFaultHasTheIdOfItsSuspicionWhichOnlyAnExactAcceptanceMatches() throws Exception {
+    String id = "WalletEntity@Wallets.withdraw:lost-update";
+    addWithdrawal(Entries.lostUpdate(at("withdraw", 19)));
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "WalletEntity");
+
+    assertThat(screen()).contains(id + " (").doesNotContain("Suspected in the source", "JPA");
+    assertThat(json().at("/findings/0/fault").asString()).isEqualTo(id);
+    assertThat(json().at("/findings/0/id").asString()).startsWith("hunt:POST");
+
+    String settings = "accept: [{finding: '%s', reason: Known., until: 2030-01-01}]";
+    write(Settings.FILE, settings.formatted("*:lost-update"));
+    assertThat(outcome()).isEqualTo(Outcome.VIOLATED);
+    write(Settings.FILE, settings.formatted(id));
+    assertThat(outcome()).isEqualTo(Outcome.NO_VIOLATION_FOUND);
+    assertThat(screen()).contains("The accepted fault " + id + " is confirmed.");
+  }
+
+  @Test
   void aTableThatFitsTwoSuspicionsConfirmsNeither() throws Exception {
     add(tried(trial(Trial.Kind.CRASH, 1, WITHDRAW), Entries.rows("wallet", null)));
-    suspect(Fault.DUAL_WRITE, WITHDRAW, "Wallet");
-    assertThat(screen()).contains("confirmed by");
+    suspect(FaultKind.DUAL_WRITE, WITHDRAW, "Wallet");
+    assertThat(screen()).contains("Wallet@Wallets.withdraw:dual-write (");
 
     Suspicion first = suspicions.all().getFirst();
-    suspect(Fault.NO_TRANSACTION, WITHDRAW, "Wallet");
+    suspect(FaultKind.NO_TRANSACTION, WITHDRAW, "Wallet");
     suspicions = new Suspicions(List.of(first, suspicions.all().getFirst()), List.of());
-    assertThat(screen()).contains("but see hunt:").doesNotContain("confirmed by");
+    assertThat(screen()).contains("but see hunt:").doesNotContain("Wallet@Wallets.withdraw");
   }
 
   @Test
   void theRunsOfAnOverloadedMethodCount() throws Exception {
     add(tried(trial(Trial.Kind.CRASH, 1, "Wallets.withdraw(long)")));
-    suspect(Fault.DUAL_WRITE, "Wallets.withdraw", "Wallet");
+    suspect(FaultKind.DUAL_WRITE, "Wallets.withdraw", "Wallet");
 
     assertThat(screen()).contains("not reproduced in 25 runs (the runs may be of another");
   }
@@ -616,9 +636,9 @@ class ReportTest {
   @Test
   void theOverwrittenTableTellsTwoSuspicionsApart() throws Exception {
     addWithdrawal(lostUpdateWith(new Alarm.Step("A", "update", "", true, "update", "seats")));
-    suspect(Fault.LOST_UPDATE, WITHDRAW, "Seat");
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Seat");
     Suspicion seat = suspicions.all().getFirst();
-    suspect(Fault.LOST_UPDATE, WITHDRAW, "Wallet");
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Wallet");
     suspicions = new Suspicions(List.of(seat, suspicions.all().getFirst()), List.of());
 
     assertThat(json().at("/suspicions").findValuesAsString("status"))
@@ -651,7 +671,7 @@ class ReportTest {
     addWithdrawal();
     add(endpoints(DEPOSIT), called(DEPOSIT, Use.WROTE));
     add(new Entry.Planned(Collections.nCopies(untried, race(DEPOSIT, DEPOSIT))));
-    suspect(Fault.LOST_UPDATE, DEPOSIT, "Wallet");
+    suspect(FaultKind.LOST_UPDATE, DEPOSIT, "Wallet");
 
     assertThat(outcome()).isEqualTo(expected);
     assertThat(screen()).contains("(with a request: 2; tried: 1)");
@@ -696,7 +716,7 @@ class ReportTest {
                 Trials: POST /wallets/{id}/withdraw twice; POST /wallets/{id}/withdraw with PUT /wallets/{id}
             """
                 + Entries.TRACE.indent(4)
-                + "    Fix: Add a @Version column.\n");
+                + "    Fix: Read and write in one");
     assertThat(details())
         .contains(
             "The trials use H2, with a schema that Hibernate generated or updated.",
@@ -720,7 +740,7 @@ class ReportTest {
     add(tried(trial(Trial.Kind.RACE, 2, "A.a", "A.a"), finding(extra, null, null, at("open", 0))));
     assertThat(screen())
         .contains("only with two instances", "customer id=2: only in this run (name='ann')")
-        .contains("(" + SOURCE + ")", "Fix: " + Check.RACE.fix())
+        .contains("(" + SOURCE + ")", "Fix: " + "The cause was not recognized.")
         .doesNotContain("unique key");
 
     add(new Entry.TriedOn(new Entry.Schema("H2", true, false, List.of())));
@@ -778,7 +798,7 @@ class ReportTest {
     assertThat(out.lines()).hasSizeLessThanOrEqualTo(40).allMatch(line -> line.length() <= 100);
     assertThat(out)
         .containsSubsequence("✗ A │ select a,", "b → 100 │ Wallets.java:18", "✗ A │ update")
-        .contains(SOURCE + ":18", "(14 of 50 steps)", "Fix: Add a @Version");
+        .contains(SOURCE + ":18", "(14 of 50 steps)", "Fix: Read and write in one");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.synod.junit.hunt;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.diagnosis.Account;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.result.Alarm;
@@ -27,13 +30,7 @@ final class Alarms {
   private static final String TWO_RUNS =
       "two instances that start the job do more than one run does";
   private static final Account.Cause REPEATED_JOB =
-      new Account.Cause(
-          "job runs on every instance",
-          TWO_RUNS + ".",
-          "Claim each piece of work in the transaction that does it, with a "
-              + "conditional UPDATE whose row count you check, or with a unique key for "
-              + "the period. Alternatively, run each occurrence once, with the starter's "
-              + "@Recurring.");
+      new Account.Cause(Advice.of(FaultKind.JOB_ON_EVERY_REPLICA, Fact.JOB), TWO_RUNS + ".");
 
   private final Script script;
   private final SchemaGaps gaps;
@@ -69,9 +66,7 @@ final class Alarms {
         redaction.text(deviation.isViolation() ? doubt : symptom.doubt()),
         deviation.differences().stream().flatMap(this::changes).limit(MOST_CHANGES).toList(),
         account.table(redaction::text),
-        cause == null
-            ? null
-            : new Alarm.Anomaly(cause.title(), redaction.text(cause.story()), cause.fix()),
+        cause == null ? null : new Alarm.Anomaly(cause.advice(), redaction.text(cause.story())),
         places(account),
         // A test passes in spite of a doubt.
         deviation.isViolation() ? test() : null,
@@ -106,7 +101,7 @@ final class Alarms {
         redaction.text(script.doubt()),
         List.of(),
         redaction.text(String.valueOf(race.getMessage())) + "\n",
-        null,
+        new Alarm.Anomaly(Advice.of(FaultKind.DATA_RACE), "two requests use it at the same time."),
         List.of(),
         test(),
         List.of(),

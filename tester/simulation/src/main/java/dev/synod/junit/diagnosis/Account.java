@@ -1,6 +1,8 @@
 package dev.synod.junit.diagnosis;
 
 import dev.synod.core.api.Internal;
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Place;
 import java.util.List;
@@ -23,17 +25,33 @@ public record Account(List<Row> rows, @Nullable Cause cause, List<Line> lines) {
    * @param story a sentence about what the threads did
    */
   @Internal
-  public record Cause(String title, String story, String fix) {
+  public record Cause(Advice advice, String story) {
+
+    /** Supports the programs of earlier releases. The catalog has the fix. */
+    @Deprecated
+    public Cause(String title, String story, String fix) {
+      this(Advice.of(FaultKind.titled(title)), story);
+    }
+
+    /** Returns the title of the fault's kind. */
+    public String title() {
+      return advice.kind().title();
+    }
+
+    /** Returns the instructions of the preferred repairs. */
+    public String fix() {
+      return advice.fix();
+    }
 
     /** Whether one request has overwritten the change of another. */
     public boolean isLostUpdate() {
-      return title.equals(Anomaly.LOST_UPDATE.title());
+      return advice.kind() == FaultKind.LOST_UPDATE;
     }
 
     /** Whether a message or a call has taken effect twice. */
     public boolean isRepetition() {
-      return title.equals(Anomaly.REPEATED_MESSAGE.title())
-          || title.equals(Anomaly.UNSAFE_RETRY.title());
+      return advice.kind() == FaultKind.CONSUMER_NOT_IDEMPOTENT
+          || advice.kind() == FaultKind.UNSAFE_RETRY;
     }
   }
 

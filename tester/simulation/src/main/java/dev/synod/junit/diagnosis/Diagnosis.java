@@ -1,5 +1,8 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.outcome.Difference;
 import dev.synod.junit.trace.Trace;
 import java.util.List;
@@ -11,10 +14,10 @@ import java.util.Optional;
  * @param story a sentence about what the threads did
  * @param lines the indexes of the events that form it
  */
-record Diagnosis(Anomaly anomaly, String story, List<Integer> lines, String fix) {
+record Diagnosis(FaultKind anomaly, String story, List<Integer> lines, List<Fact> facts) {
 
-  Diagnosis(Anomaly anomaly, String story, List<Integer> lines) {
-    this(anomaly, story, lines, anomaly.fix());
+  Diagnosis(FaultKind anomaly, String story, List<Integer> lines) {
+    this(anomaly, story, lines, anomaly == FaultKind.STALE_KEY ? List.of(Fact.REDIS) : List.of());
   }
 
   /** Returns the anomaly among the events of concurrent threads, if one is recognized. */
@@ -32,14 +35,18 @@ record Diagnosis(Anomaly anomaly, String story, List<Integer> lines, String fix)
   /** Returns the two lines of a report that name the anomaly and its fix. */
   String text() {
     return "likely anomaly%s: %s. %s\nusual fix: %s\n"
-        .formatted(lines.isEmpty() ? "" : " (✗)", anomaly.title(), story, fix);
+        .formatted(lines.isEmpty() ? "" : " (✗)", anomaly.title(), story, cause().advice().fix());
   }
 
   Account.Cause cause() {
-    return new Account.Cause(anomaly.title(), story, fix);
+    return new Account.Cause(new Advice(anomaly, facts), story);
   }
 
-  static Optional<Diagnosis> found(Anomaly anomaly, String story, Integer... lines) {
+  Diagnosis with(List<Fact> known) {
+    return new Diagnosis(anomaly, story, lines, known);
+  }
+
+  static Optional<Diagnosis> found(FaultKind anomaly, String story, Integer... lines) {
     return Optional.of(new Diagnosis(anomaly, story, List.of(lines)));
   }
 }

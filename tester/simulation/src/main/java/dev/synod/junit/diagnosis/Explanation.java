@@ -1,5 +1,6 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.core.sql.SqlShape;
 import dev.synod.junit.diagnosis.Account.Row;
 import dev.synod.junit.diagnosis.MemoryRules.Race;
@@ -57,7 +58,7 @@ public final class Explanation {
 
   /** Read skew changes no data, so it cannot be why an uninvolved thread has thrown. */
   private static boolean mayExplainException(Diagnosis found, List<Trace.Line> lines) {
-    return found.anomaly() != Anomaly.READ_SKEW
+    return found.anomaly() != FaultKind.READ_SKEW
         || lines.getLast().event() instanceof Event.Response
         || lines.get(found.lines().getFirst()).thread().equals(lines.getLast().thread());
   }

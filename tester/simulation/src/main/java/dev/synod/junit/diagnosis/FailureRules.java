@@ -2,10 +2,13 @@ package dev.synod.junit.diagnosis;
 
 import static dev.synod.junit.diagnosis.Diagnosis.found;
 
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.core.sql.SqlShape;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -46,7 +49,45 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
         .or(() -> lostMessage(fault))
         .or(() -> falseCompletion(fault))
         .or(() -> interruptedWork(fault))
-        .or(this::exhaustedRetries);
+        .or(this::exhaustedRetries)
+        .map(this::withFacts);
+  }
+
+  /** Adds whether a listener is at fault, and the kind of effect that is lost or repeated. */
+  private Diagnosis withFacts(Diagnosis found) {
+    List<Fact> facts = new ArrayList<>();
+    boolean repeated = found.cause().isRepetition();
+    for (int at : found.lines()) {
+      if (event(at) instanceof Event.Delivery) {
+        facts.add(Fact.LISTENER);
+      } else if (isCall(at)) {
+        facts.add(isSend(at) ? Fact.MESSAGE : Fact.CALL);
+      } else if (repeated && write(at).isPresent()) {
+        facts.add(Fact.ROWS);
+      }
+    }
+    if (found.anomaly() == FaultKind.DUAL_WRITE && facts.isEmpty()) {
+      facts.add(Fact.MESSAGE);
+    }
+    return found.with(facts);
+  }
+
+  private boolean isSend(int at) {
+    return event(at) instanceof Event.Call call && call.target() == Event.Target.BROKER;
+  }
+
+  /**
+   * Returns whether only a caller's retry has stored the rows that belong to a call. A key on the
+   * call would not help then, because a caller need not retry.
+   */
+  private boolean isCompletedByCaller(int call, int again) {
+    return !thread(again).equals(thread(call))
+        && first(
+                again,
+                at -> thread(at).equals(thread(again)) && event(at) instanceof Event.Response)
+            != NONE
+        && first(0, at -> thread(at).equals(thread(call)) && write(at).isPresent()) == NONE
+        && first(0, at -> thread(at).equals(thread(again)) && write(at).isPresent()) != NONE;
   }
 
   /** A task that dies with no fault of its own may do so in the passing runs too. */
@@ -60,7 +101,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
           String story =
               "After the fault, %s threw %s and never ran again."
                   .formatted(died.work(), died.exception());
-          return found(Anomaly.DEAD_TASK, story, fault, at);
+          return found(FaultKind.DEAD_TASK, story, fault, at);
         }
       }
     }
@@ -73,7 +114,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
     return outage == NONE
         ? Optional.empty()
         : found(
-            Anomaly.EXHAUSTED_RETRIES, "A call of " + thread(outage) + " kept failing.", outage);
+            FaultKind.EXHAUSTED_RETRIES, "A call of " + thread(outage) + " kept failing.", outage);
   }
 
   private Optional<Diagnosis> repeatedMessage() {
@@ -85,7 +126,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
         int repeated = first(again, each -> isEffect(each, thread(again)));
         if (effect != NONE && repeated != NONE) {
           String story = "A message was delivered twice, and took effect both times.";
-          return found(Anomaly.REPEATED_MESSAGE, story, one, effect, again, repeated);
+          return found(FaultKind.CONSUMER_NOT_IDEMPOTENT, story, one, effect, again, repeated);
         }
       }
     }
@@ -105,9 +146,14 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
                   return retries && isEffect(at, thread(at)) && isSameEffect(effect, at);
                 });
     boolean retried = again != NONE && (thread(again).equals(thread(fault)) || isCall(again));
+    if (retried && isCompletedByCaller(effect, again)) {
+      String story =
+          thread(fault) + " changed another system, but committed no row about the change.";
+      return effectWithoutCommit(fault).or(() -> found(FaultKind.DUAL_WRITE, story, effect, fault));
+    }
     return retried
         ? found(
-            Anomaly.UNSAFE_RETRY,
+            FaultKind.UNSAFE_RETRY,
             "An operation of %s took effect, and was repeated after the failure."
                 .formatted(thread(fault)),
             effect,
@@ -124,7 +170,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
           && isInFailedTransaction(at)) {
         boolean message = call.target() == Event.Target.BROKER;
         return found(
-            message ? Anomaly.DUAL_WRITE : Anomaly.REMOTE_EFFECT,
+            message ? FaultKind.DUAL_WRITE : FaultKind.REMOTE_EFFECT,
             "%s %s, but its transaction did not commit."
                 .formatted(thread(at), message ? "sent a message" : "changed another service"),
             at,
@@ -151,7 +197,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
                     && isInFailedTransaction(at));
     String story = thread + " cached a value, but its transaction did not commit.";
     return writes && put != NONE
-        ? found(Anomaly.UNCOMMITTED_CACHE, story, put, fault)
+        ? found(FaultKind.UNCOMMITTED_CACHE, story, put, fault)
         : Optional.empty();
   }
 
@@ -173,7 +219,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
             && startOf(thread(fault)) >= startOf(thread(delivery));
     return lost
         ? found(
-            Anomaly.EARLY_ACKNOWLEDGEMENT,
+            FaultKind.EARLY_ACKNOWLEDGEMENT,
             "The work for a message failed, and the message was not delivered again.",
             delivery,
             fault)
@@ -191,7 +237,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
         .filter(FailureRules::marksAsDone)
         .flatMap(shape ->
             found(
-                Anomaly.FALSE_COMPLETION,
+                FaultKind.FALSE_COMPLETION,
                 "An operation of %s failed, and it still marked a row of %s as done."
                     .formatted(thread, shape.table()),
                 fault,
@@ -226,14 +272,14 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
                     && !call.changed());
     if (unsent && !isCall(effect)) {
       String story = thread(effect) + " committed, but its message was not sent.";
-      return found(Anomaly.DUAL_WRITE, story, effect, fault);
+      return found(FaultKind.DUAL_WRITE, story, effect, fault);
     }
     if (event(fault) instanceof Event.Injected one && one.fault() == Fault.COMMIT_RESPONSE_LOSS) {
       String story = "A commit of " + thread + " succeeded, but was reported as an error.";
-      return found(Anomaly.AMBIGUOUS_COMMIT, story, effect, fault);
+      return found(FaultKind.AMBIGUOUS_COMMIT, story, effect, fault);
     }
     String story = "One step of %s took effect, and the rest did not.".formatted(thread(effect));
-    return found(Anomaly.PARTIAL_FAILURE, story, effect, fault);
+    return found(FaultKind.PARTIAL_FAILURE, story, effect, fault);
   }
 
   private boolean isEffect(int at, String thread) {

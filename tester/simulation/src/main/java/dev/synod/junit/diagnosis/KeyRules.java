@@ -1,5 +1,6 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.util.Collections;
@@ -21,7 +22,7 @@ record KeyRules(List<Trace.Line> lines) {
           String story =
               "%s read a key before the change by %s, and then wrote that key."
                   .formatted(reader, lines.get(other).thread());
-          return Diagnosis.found(Anomaly.STALE_KEY, story, read, other, own);
+          return Diagnosis.found(FaultKind.STALE_KEY, story, read, other, own);
         }
       }
     }

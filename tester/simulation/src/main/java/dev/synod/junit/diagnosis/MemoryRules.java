@@ -1,5 +1,6 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Memory;
@@ -47,8 +48,8 @@ final class MemoryRules {
       return List.of(first, foreign, last);
     }
 
-    Anomaly anomaly() {
-      return memory(last).kind().isField() ? Anomaly.SHARED_FIELD : Anomaly.SHARED_CONTAINER;
+    FaultKind anomaly() {
+      return memory(last).kind().isField() ? FaultKind.SHARED_FIELD : FaultKind.SHARED_CONTAINER;
     }
 
     String story() {

@@ -2,6 +2,7 @@ package dev.synod.junit.diagnosis;
 
 import static dev.synod.junit.diagnosis.Diagnosis.found;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.core.sql.SqlShape;
 import dev.synod.core.sql.SqlShape.Verb;
 import dev.synod.junit.fault.Fault;
@@ -71,7 +72,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                         // MySQL and H2 use one SQLState for deadlocks and serialization failures.
                         || failed.message().toLowerCase(Locale.ROOT).contains("deadlock")))
         .flatMap(at ->
-            found(Anomaly.DEADLOCK, "The database aborted " + lines.get(at).thread() + ".", at));
+            found(FaultKind.DEADLOCK, "The database aborted " + lines.get(at).thread() + ".", at));
   }
 
   /** A pause that survives shrinking is needed for its length, not only for the order. */
@@ -86,7 +87,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                           other -> other.at() > at && other.at() < own.at() && other.changes()))
               .flatMap(own ->
                   found(
-                      Anomaly.EXPIRED_LEASE,
+                      FaultKind.EXPIRED_LEASE,
                       "Another thread took over while %s was paused, and %s still wrote afterward."
                           .formatted(paused, paused),
                       at,
@@ -102,7 +103,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
           return line(at, line -> !line.thread().equals(paused) && heldBefore(paused, at, line))
               .flatMap(takeover ->
                   found(
-                      Anomaly.EXPIRED_LEASE,
+                      FaultKind.EXPIRED_LEASE,
                       "%s acquired the lock while %s was paused."
                           .formatted(lines.get(takeover).thread(), paused),
                       at,
@@ -124,7 +125,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
         .filter(put -> next(read.thread(), read.at(), Access::changes).isEmpty())
         .flatMap(put ->
             found(
-                Anomaly.STALE_CACHE,
+                FaultKind.STALE_CACHE,
                 "%s cached a value from before the commit of %s."
                     .formatted(read.thread(), write.thread()),
                 read.at(),
@@ -162,7 +163,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                 .isPresent())
         .flatMap(released ->
             found(
-                Anomaly.EARLY_UNLOCK,
+                FaultKind.UNLOCK_BEFORE_COMMIT,
                 "%s let %s in before its own change to %s was committed."
                     .formatted(write.thread(), read.thread(), write.shape().table()),
                 write.at(),
@@ -195,7 +196,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                 < 2
             && write.shape().verb() != Verb.INSERT) {
           return found(
-              Anomaly.DUPLICATE_WORK,
+              FaultKind.DUPLICATE_WORK,
               "%s and %s found the same work, and both did it."
                   .formatted(read.thread(), write.thread()),
               read.at(),
@@ -218,7 +219,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                     read.concerns(later) && !read.misses(later) && later.at() > write.at());
     return overtaken
         ? found(
-            Anomaly.SKIPPED_ROW,
+            FaultKind.SKIPPED_ROW,
             "%s read a later row of %s before %s had committed an earlier one."
                 .formatted(read.thread(), write.shape().table(), write.thread()),
             write.at(),
@@ -250,7 +251,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
             read.thread(),
             Math.max(read.at(), write.at()),
             own -> !lostColumns(read, write, own).isEmpty())
-        .map(own -> staleWrite(kindOfLoss(read, write, own), story, read, write, own));
+        .map(own -> staleWrite(FaultKind.LOST_UPDATE, story, read, write, own));
   }
 
   private static List<String> lostColumns(Access read, Access write, Access own) {
@@ -263,23 +264,6 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
         .filter(
             column -> !read.returnedValueOf(write, column) || !read.returnedValueOf(own, column))
         .toList();
-  }
-
-  /** Arithmetic in the UPDATE helps only if both threads change the same quantity. */
-  private static Anomaly kindOfLoss(Access read, Access write, Access own) {
-    List<String> lost =
-        lostColumns(read, write, own).stream()
-            .filter(column -> !read.returnedValueOf(write, column))
-            .toList();
-    List<String> contested =
-        lost.stream().filter(column -> !read.returnedValueOf(own, column)).toList();
-    if (contested.isEmpty()) {
-      return lost.isEmpty() ? Anomaly.LOST_VALUE : Anomaly.LOST_COLUMN;
-    }
-    return contested.equals(lost)
-            && lost.stream().anyMatch(column -> isQuantity(column, own.shape()))
-        ? Anomaly.LOST_UPDATE
-        : Anomaly.LOST_VALUE;
   }
 
   /** An ORM reads a detached entity again to save it, and sends no UPDATE if the row is equal. */
@@ -306,7 +290,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
             again ->
                 again.concerns(write)
                     && lines.get(again.at()).place().equals(lines.get(write.at()).place()))
-        .map(again -> staleWrite(Anomaly.LOST_UPDATE, story, read, write, again));
+        .map(again -> staleWrite(FaultKind.LOST_UPDATE, story, read, write, again));
   }
 
   private Stream<String> differingColumns(Access write) {
@@ -318,17 +302,10 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
         .filter(write.shape().assignments()::containsKey);
   }
 
-  /** A fix that refuses the stale write cannot undo what the thread has committed before it. */
   private Diagnosis staleWrite(
-      Anomaly anomaly, String story, Access read, Access write, Access own) {
-    boolean split =
-        next(read.thread(), read.at(), each -> each.changes() && each.end() < own.at()).isPresent();
-    String first = split ? "First put the writes in one transaction (@Transactional). " : "";
+      FaultKind anomaly, String story, Access read, Access write, Access own) {
     return new Diagnosis(
-        anomaly,
-        story + snapshot(read, write),
-        List.of(read.at(), write.at(), own.at()),
-        first + anomaly.fix());
+        anomaly, story + snapshot(read, write), List.of(read.at(), write.at(), own.at()));
   }
 
   private static boolean isQuantity(String column, SqlShape update) {
@@ -406,7 +383,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                 .formatted(read.thread(), write.thread(), write.shape().table())
             : "%s checked %s without seeing the change by %s, and acted on that result."
                 .formatted(read.thread(), write.shape().table(), write.thread());
-    Anomaly anomaly = skew ? Anomaly.WRITE_SKEW : Anomaly.CHECK_THEN_ACT;
+    FaultKind anomaly = skew ? FaultKind.WRITE_SKEW : FaultKind.CHECK_THEN_INSERT;
     return Optional.of(staleWrite(anomaly, story, read, write, own));
   }
 
@@ -431,7 +408,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
             && !other.misses(seen)
             && !areSeparatePolls(read, other)) {
           return found(
-              Anomaly.READ_SKEW,
+              FaultKind.READ_SKEW,
               "%s saw one change by %s, but not another.".formatted(read.thread(), write.thread()),
               read.at(),
               write.at(),

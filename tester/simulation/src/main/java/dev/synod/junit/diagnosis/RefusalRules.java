@@ -1,5 +1,6 @@
 package dev.synod.junit.diagnosis;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.core.sql.SqlShape.Verb;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
@@ -20,7 +21,7 @@ record RefusalRules(List<Trace.Line> lines, List<Access> accesses) {
         boolean duplicate = write.shape().verb() == Verb.INSERT && isDuplicate(statement.result());
         if (duplicate || isConflict(statement.result(), at)) {
           return Diagnosis.found(
-              duplicate ? Anomaly.LOST_INSERT : Anomaly.REFUSED_UPDATE,
+              duplicate ? FaultKind.UNHANDLED_DUPLICATE : FaultKind.REFUSED_UPDATE,
               "%s read %s without seeing the change by %s, and its own write was refused."
                   .formatted(read.thread(), table, write.thread()),
               read.at(),
@@ -53,7 +54,7 @@ record RefusalRules(List<Trace.Line> lines, List<Access> accesses) {
             && (verb == Verb.UPDATE || verb == Verb.DELETE)
             && own.committed()
         ? Diagnosis.found(
-            Anomaly.EMPTY_WRITE,
+            FaultKind.EMPTY_WRITE,
             "%s read a row of %s that %s %s. Its own %s then found 0 rows, but it did not fail."
                 .formatted(
                     read.thread(),

@@ -2,6 +2,7 @@ package dev.synod.junit.diagnosis;
 
 import static dev.synod.junit.diagnosis.Diagnosis.found;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Trace;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ record SharingRules(List<Trace.Line> lines) {
     return uses.size() < 2
         ? Optional.empty()
         : found(
-            Anomaly.DATA_RACE,
+            FaultKind.DATA_RACE,
             "Nothing keeps the two calls apart.",
             uses.getFirst(),
             uses.getLast());
@@ -39,7 +40,7 @@ record SharingRules(List<Trace.Line> lines) {
     for (int at = lines.size() - 1; at >= 0; at--) {
       if (lines.get(at).event() instanceof Event.Inherited left) {
         return found(
-            Anomaly.SESSION_LEAK,
+            FaultKind.SESSION_LEAK,
             "%s got the connection on which %s had run `%s`."
                 .formatted(lines.get(at).thread(), left.thread(), left.statement()),
             at);
@@ -67,6 +68,6 @@ record SharingRules(List<Trace.Line> lines) {
     }
     return marked.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Diagnosis(Anomaly.THREAD_LOCAL_LEAK, story.toString().strip(), marked));
+        : Optional.of(new Diagnosis(FaultKind.THREAD_LOCAL_LEAK, story.toString().strip(), marked));
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.junit.diagnosis;
 
 import static dev.synod.junit.diagnosis.Diagnosis.found;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.core.sql.SqlShape;
 import dev.synod.core.sql.SqlShape.Verb;
 import dev.synod.junit.trace.Event;
@@ -52,7 +53,7 @@ record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
         .filter(own -> own.shape().queried().contains(write.shape().table()))
         .flatMap(own ->
             found(
-                Anomaly.CHECK_IN_STATEMENT,
+                FaultKind.CHECK_IN_STATEMENT,
                 "The query within the %s of %s did not see the change to %s by %s."
                     .formatted(
                         own.shape().verb(), own.thread(), write.shape().table(), write.thread()),
@@ -67,7 +68,7 @@ record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
             && write.end() > began(at)
             && shapes(at).stream().anyMatch(shape -> shape.queried().contains(table))
         ? found(
-            Anomaly.LOST_INSERT,
+            FaultKind.UNHANDLED_DUPLICATE,
             "The query within the INSERT of %s did not see the row that %s was adding to %s."
                 .formatted(thread(at), write.thread(), table),
             write.at(),
@@ -87,7 +88,7 @@ record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
         .findFirst()
         .flatMap(update ->
             found(
-                refused ? Anomaly.LOST_INSERT : Anomaly.CHECK_THEN_ACT,
+                refused ? FaultKind.UNHANDLED_DUPLICATE : FaultKind.CHECK_THEN_INSERT,
                 "%s updated 0 rows of %s and then tried to insert one, but %s had just done so."
                     .formatted(thread(at), write.shape().table(), write.thread()),
                 update.at(),
@@ -115,7 +116,7 @@ record StatementRules(List<Trace.Line> lines, List<Access> accesses) {
         .filter(name -> routineAt(other.at()).equals(Optional.of(name)))
         .flatMap(name ->
             found(
-                Anomaly.CHECK_IN_ROUTINE,
+                FaultKind.CHECK_IN_ROUTINE,
                 "%s called %s before the call by %s had committed."
                     .formatted(thread(at), name, other.thread()),
                 other.at(),

@@ -19,6 +19,11 @@ public record EntryPoint(
     ROUTE,
     LISTENER,
     JOB,
+    /** The handler of a task queue, which is the trigger. */
+    TASK,
+    /** The action of a step. The trigger is the name of the saga. */
+    STEP,
+    COMPENSATION,
     /** A bean's method whose caller is not in the source. */
     METHOD
   }

@@ -64,4 +64,14 @@ public record Operation(EntryPoint entry, Overlap overlap, List<Effect> effects)
   public boolean is(EntryPoint.Kind kind) {
     return entry.kind() == kind;
   }
+
+  /**
+   * Returns whether a broker or a queue runs the entry point at least once for each piece of work.
+   */
+  public boolean isConsumer() {
+    return switch (entry.kind()) {
+      case LISTENER, TASK, STEP, COMPENSATION -> true;
+      case ROUTE, JOB, METHOD -> false;
+    };
+  }
 }

@@ -23,8 +23,15 @@ public final class Scope {
     AFTER_COMMIT,
     ASYNC,
     RETRY,
-    /** Work that a library runs once for each idempotency key. */
+    /** Work that a library runs at most once for each idempotency key. */
     ONCE,
+    /**
+     * Work whose key commits in the enclosing transaction, so that only that transaction happens
+     * once.
+     */
+    COMMITS_ONCE,
+    /** Work that a library runs again after a failure, without a safeguard. */
+    REPEATED,
     LOOP,
     /** A choice, of whose child scopes only one runs. */
     CHOICE,

@@ -75,6 +75,14 @@ public sealed interface Target {
       implements Target {}
 
   /**
+   * The receiver of durable work.
+   *
+   * @param names the task queues or sagas to which the work may go
+   * @param topics for an outbox, the constant texts of the record
+   */
+  record Queue(List<String> names, List<String> topics) implements Target {}
+
+  /**
    * The creation of an HTTP client.
    *
    * @param injectedBuilder whether Spring Boot supplied the builder, so that its properties apply

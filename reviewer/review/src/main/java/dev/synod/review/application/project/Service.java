@@ -38,6 +38,11 @@ public record Service(
      * {@code ?} for a part that only the deployment knows.
      */
     Optional<String> first(String... keys);
+
+    /** Returns the keys of the sections directly below a key. */
+    default List<String> sectionsOf(String key) {
+      return List.of();
+    }
   }
 
   /** A number of replicas, and the manifest that sets the number. */

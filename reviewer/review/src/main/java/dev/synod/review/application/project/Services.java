@@ -190,7 +190,17 @@ public final class Services {
         main.bootVersion(),
         new TreeSet<>(group.stream().flatMap(each -> each.dependencies().stream()).toList()),
         settings.profiles(),
-        settings::first,
+        new Service.Properties() {
+          @Override
+          public Optional<String> first(String... keys) {
+            return settings.first(keys);
+          }
+
+          @Override
+          public List<String> sectionsOf(String key) {
+            return settings.sectionsOf(key);
+          }
+        },
         deployment.flatMap(Deployment::count),
         SchemaFiles.combine(scripts));
   }

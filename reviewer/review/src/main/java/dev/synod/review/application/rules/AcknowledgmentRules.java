@@ -2,6 +2,9 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -54,30 +57,26 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
   }
 
   private static Match workInExecutor(Operation operation, Effect start, Effect work) {
-    boolean listener = operation.is(EntryPoint.Kind.LISTENER);
+
     String problem =
         "The %s while %s waits in the executor of %s, whose queue is only in memory%s."
             .formatted(
-                listener ? "message is acknowledged" : "request succeeds",
+                operation.is(EntryPoint.Kind.LISTENER)
+                    ? "message is acknowledged"
+                    : operation.isConsumer() ? "handler returns" : "request succeeds",
                 work.name(),
                 start.name(),
                 start.has(Trait.UNBOUNDED) ? " and has no limit" : "");
-    String fix =
-        listener
-            ? "Do the work on the listener's thread, and raise its concurrency."
-            : DeliveryRules.OUTBOX;
     return new Match(
-        Fault.WORK_IN_MEMORY,
+        FaultKind.WORK_IN_MEMORY,
         work.isOutbound() ? work.client() : start.client(),
         start.location(),
         operation,
         List.of(work),
-        problem,
-        fix);
+        problem);
   }
 
   Stream<Match> earlyAcknowledgment(Operation operation) {
-    String fix = "Acknowledge the message after the commit.";
     return operation
         .all(each -> each.is(Action.ACKNOWLEDGE) && !each.handlesFailure())
         .flatMap(early ->
@@ -92,12 +91,11 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
                 .limit(1)
                 .map(work ->
                     new Match(
-                        Fault.WORK_IN_MEMORY,
+                        FaultKind.WORK_IN_MEMORY,
                         early.client(),
                         operation,
                         early,
-                        "The message is acknowledged before " + work.name() + " is complete.",
-                        fix)));
+                        "The message is acknowledged before " + work.name() + " is complete.")));
   }
 
   /** Finds the maps through which one request passes data to another. */
@@ -117,12 +115,11 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
                         && !other.entry().equals(operation.entry())))
         .map(put ->
             new Match(
-                Fault.STATE_IN_MEMORY,
+                FaultKind.STATE_IN_MEMORY,
                 put.client(),
                 operation,
                 put,
-                "The field " + put.name() + problem,
-                "Keep the data in the database or in Redis."));
+                "The field " + put.name() + problem));
   }
 
   private static boolean recalls(Stream<Effect> effects, Effect put) {
@@ -140,30 +137,39 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
             .anyMatch(each -> each.target() instanceof Target.Remote);
   }
 
+  /** Mail has no idempotency key, so no design can avoid that a crash repeats a mail. */
   Stream<Match> consumerNotIdempotent(Operation operation) {
     return operation
         .all(each ->
-            operation.is(EntryPoint.Kind.LISTENER)
+            (Safeguards.isResumed(each) ? !each.is(Action.MAIL) : operation.isConsumer())
                 && safeguards.accumulates(each)
                 && !safeguards.detectsRepetition(operation, each))
         .sorted(Comparator.comparing(Doubts::suggestsLog))
-        .map(effect -> {
-          String problem =
-              "%s does not recognize a processed message, so %s takes effect twice."
-                  .formatted(operation.entry().name(), effect.name());
-          String fix =
-              effect.isWrite()
-                  ? "Insert the message's ID under a unique key in the same transaction"
-                  : "Pass the message's ID as an idempotency key";
-          return new Match(
-                  Fault.CONSUMER_NOT_IDEMPOTENT,
-                  effect.scope().name(),
-                  operation,
-                  effect,
-                  problem,
-                  fix + ", or add Synod's @Idempotent.")
-              .decidedIn(effect.scope().outward().toList().getLast());
-        });
+        .map(effect -> repetition(operation, effect));
+  }
+
+  private static Match repetition(Operation operation, Effect effect) {
+    String reason =
+        effect.scope().isWithin(Scope.Kind.COMMITS_ONCE)
+            ? "runs again after a rollback, which undoes only its own transaction"
+            : Safeguards.isResumed(effect)
+                ? "runs again after a failure"
+                : "does not recognize a processed message";
+    FaultKind kind =
+        operation.is(EntryPoint.Kind.ROUTE)
+            ? FaultKind.UNSAFE_RETRY
+            : FaultKind.CONSUMER_NOT_IDEMPOTENT;
+    Match match =
+        new Match(
+                kind,
+                effect.scope().name(),
+                operation,
+                effect,
+                "%s %s, so %s takes effect twice."
+                    .formatted(operation.entry().name(), reason, effect.name()))
+            .decidedIn(effect.scope().outward().toList().getLast());
+    // An outbox alone would store the mail twice.
+    return effect.is(Action.MAIL) ? match.advising(Advice.of(kind, Fact.ROWS, Fact.MAIL)) : match;
   }
 
   /** Finds the jobs that mark a row as done although its send has failed. */
@@ -178,12 +184,11 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
                 .limit(1)
                 .map(block ->
                     new Match(
-                        Fault.MESSAGE_DROPPED,
+                        FaultKind.MESSAGE_DROPPED,
                         block.name(),
                         job,
                         send,
-                        send.name() + problem,
-                        "Mark the row only after a success.")));
+                        send.name() + problem)));
   }
 
   private static boolean marksRowAfter(Operation job, Effect send, Scope block) {
@@ -198,7 +203,7 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
 
   Stream<Match> messageDropped(Operation operation) {
     return safeguards
-        .unrepeated(operation, each -> operation.is(EntryPoint.Kind.LISTENER) && isWork(each))
+        .unrepeated(operation, each -> operation.isConsumer() && isWork(each))
         .flatMap(work -> messageDropped(operation, work).stream())
         .limit(1);
   }
@@ -212,9 +217,9 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
     String problem =
         " catches every failure of "
             + work.name()
-            + ", so the message is consumed without its effect.";
-    String fix =
-        "Let the exception reach the container, and configure retries and a dead-letter queue.";
+            + (operation.is(EntryPoint.Kind.LISTENER)
+                ? ", so the message is consumed without its effect."
+                : ", so the handler succeeds without its effect.");
     return work.scope()
         .outward()
         .takeWhile(each -> each.kind() != Scope.Kind.ASYNC)
@@ -227,12 +232,11 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
         .filter(block -> !work.isWrite() || block.transaction().isEmpty())
         .map(block ->
             new Match(
-                Fault.MESSAGE_DROPPED,
+                FaultKind.MESSAGE_DROPPED,
                 block.name(),
                 block.location(),
                 operation,
                 List.of(work),
-                block.name() + problem,
-                fix));
+                block.name() + problem));
   }
 }

@@ -2,6 +2,9 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Operation;
@@ -26,33 +29,28 @@ record ClientRules(TracedService service) {
         .all(each -> each.has(Trait.UNSENT) && !isBeforeBoot34())
         .map(call ->
             new Match(
-                Fault.REQUEST_NEVER_SENT,
+                FaultKind.REQUEST_NEVER_SENT,
                 call.scope().name(),
                 call.location(),
                 operation,
                 List.of(call),
                 "The RestClient chain has no terminal operation after retrieve(), so no request is"
-                    + " sent.",
-                "Append toBodilessEntity()."));
+                    + " sent."));
   }
 
   Stream<Match> unsafeRetry(Operation operation) {
     String problem = ", which is not idempotent and has no idempotency key.";
-    String fix =
-        "Send the same Idempotency-Key header with each attempt, as Synod's Calls.keyed does, or"
-            + " retry only failures to connect.";
     return operation
         .all(each -> each.is(Action.CALL) && each.isOutbound() && !each.has(Trait.REPEATABLE))
         .flatMap(call ->
             retryOf(operation, call)
                 .map(retry ->
                     new Match(
-                            Fault.UNSAFE_RETRY,
+                            FaultKind.UNSAFE_RETRY,
                             call.client(),
                             operation,
                             call,
-                            retry.name() + " retries " + call.name() + problem,
-                            fix)
+                            retry.name() + " retries " + call.name() + problem)
                         .decidedIn(retry))
                 .stream());
   }
@@ -92,14 +90,14 @@ record ClientRules(TracedService service) {
                   .formatted(client.type(), call.name());
           return Stream.of(
               new Match(
-                      Fault.NO_READ_TIMEOUT,
+                      FaultKind.NO_READ_TIMEOUT,
                       client.type(),
                       client.location(),
                       operation,
                       List.of(call),
-                      problem,
-                      timeoutSetting(client))
-                  .about(client.type()));
+                      problem)
+                  .about(client.type())
+                  .advising(Advice.of(FaultKind.NO_READ_TIMEOUT, factOf(client))));
         });
   }
 
@@ -114,12 +112,12 @@ record ClientRules(TracedService service) {
                 && properties.first(key, key.replace("smtp", "smtps")).isEmpty())
         .map(mail ->
             new Match(
-                Fault.NO_READ_TIMEOUT,
-                "JavaMailSender",
-                operation,
-                mail,
-                mail.name() + " has no read timeout by default.",
-                "Set " + key + "."));
+                    FaultKind.NO_READ_TIMEOUT,
+                    "JavaMailSender",
+                    operation,
+                    mail,
+                    mail.name() + " has no read timeout by default.")
+                .advising(Advice.of(FaultKind.NO_READ_TIMEOUT, Fact.MAIL_CLIENT)));
   }
 
   private boolean mayGetTimeoutElsewhere(Target.Creation client) {
@@ -151,19 +149,11 @@ record ClientRules(TracedService service) {
         : "spring.http.clients.read-timeout";
   }
 
-  private String timeoutSetting(Target.Creation client) {
+  private Fact factOf(Target.Creation client) {
     return switch (client.type()) {
-      case "WebClient" -> "Set responseTimeout on the HttpClient of its connector.";
-      case "URLConnection" -> "Call setReadTimeout on the connection.";
-      case "HttpClient" -> "Set a timeout on each HttpRequest.";
-      default ->
-          isBeforeBoot34()
-              ? "Set a read timeout on its request factory."
-              : "Set "
-                  + timeoutProperty()
-                  + (client.injectedBuilder()
-                      ? "."
-                      : ", and create the client with the builder that Spring Boot injects.");
+      case "WebClient" -> Fact.WEB_CLIENT;
+      case "URLConnection", "HttpClient" -> Fact.JDK_CLIENT;
+      default -> isBeforeBoot34() ? Fact.SPRING_CLIENT : Fact.BOOT_CLIENT;
     };
   }
 }

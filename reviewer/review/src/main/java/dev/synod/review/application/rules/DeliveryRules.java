@@ -2,6 +2,7 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -18,10 +19,6 @@ import java.util.stream.Stream;
 
 /** The faults that let a database and another system disagree. */
 record DeliveryRules(Tables tables, Safeguards safeguards) {
-
-  static final String OUTBOX =
-      "Store the work in the same transaction, and let a job complete it (an outbox, such as"
-          + " Synod's Tasks).";
 
   Stream<Match> dualWrite(Operation operation) {
     Predicate<Effect> external =
@@ -92,23 +89,19 @@ record DeliveryRules(Tables tables, Safeguards safeguards) {
                 + write.name()
                 + " is committed, and remains if the commit fails.";
     return new Match(
-            Fault.DUAL_WRITE,
+            FaultKind.DUAL_WRITE,
             send.client(),
             send.location(),
             operation,
             List.of(write, send),
-            problem,
-            OUTBOX
-                + (send.is(Action.CALL)
-                    ? " Use a saga if the response is needed, and nothing if the call only queries."
-                    : ""))
+            problem)
         .decidedIn(write.scope());
   }
 
   /** A broker repeats a failed listener, which sends again unless it finds its work done. */
   private boolean staysLost(Operation operation, Effect send) {
     return !send.scope().isWithin(Scope.Kind.ASYNC)
-        && (operation.is(EntryPoint.Kind.LISTENER)
+        && (operation.isConsumer()
             ? safeguards.detectsRepetition(operation, send)
             : !send.is(Action.MAIL));
   }
@@ -121,12 +114,19 @@ record DeliveryRules(Tables tables, Safeguards safeguards) {
     boolean announced =
         committed.stream().anyMatch(first -> pending.stream().anyMatch(first::sharesTableWith));
     boolean resumable =
-        operation.is(EntryPoint.Kind.LISTENER)
+        operation.isConsumer()
             || (send.has(Trait.REPEATABLE)
                 && operation
                     .sourcesOf(send.inputs())
                     .anyMatch(pending.getFirst()::sharesTableWith));
-    return !announced && (!resumable || send.scope().transaction().isPresent());
+    // The next attempt completes the transaction, and the rule for consumers checks the key.
+    boolean completed =
+        (operation.isConsumer() && send.has(Trait.KEYED))
+            || (Safeguards.isResumed(send)
+                && !operation.is(EntryPoint.Kind.ROUTE)
+                && !operation.is(EntryPoint.Kind.METHOD)
+                && !send.is(Action.SEND));
+    return !announced && !completed && (!resumable || send.scope().transaction().isPresent());
   }
 
   private static boolean numbersRow(Operation operation, Effect counter) {
@@ -166,13 +166,12 @@ record DeliveryRules(Tables tables, Safeguards safeguards) {
         "%s reaches %s after the commit, and nothing repeats it after a failure."
             .formatted(listener.name(), send.name());
     return new Match(
-        Fault.SEND_AFTER_COMMIT,
+        FaultKind.SEND_AFTER_COMMIT,
         send.client(),
         listener.location(),
         operation,
         List.of(send),
-        problem,
-        OUTBOX);
+        problem);
   }
 
   private static boolean isUnconfirmed(Effect send) {
@@ -183,17 +182,11 @@ record DeliveryRules(Tables tables, Safeguards safeguards) {
   Stream<Match> unconfirmedSend(Operation operation) {
     String problem =
         " only buffers the record, and its result is ignored, so a failure goes unnoticed.";
-    String fix = "Wait for the returned future before you acknowledge, respond or mark the row.";
     return (operation.is(EntryPoint.Kind.JOB)
             ? operation.all(DeliveryRules::isUnconfirmed)
             : safeguards.unrepeated(operation, DeliveryRules::isUnconfirmed))
         .map(send ->
             new Match(
-                Fault.UNCONFIRMED_SEND,
-                send.client(),
-                operation,
-                send,
-                send.name() + problem,
-                fix));
+                FaultKind.UNCONFIRMED_SEND, send.client(), operation, send, send.name() + problem));
   }
 }

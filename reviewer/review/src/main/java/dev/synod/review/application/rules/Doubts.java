@@ -3,16 +3,18 @@ package dev.synod.review.application.rules;
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
 import dev.synod.core.effect.Vocabulary;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.trace.Tables;
+import dev.synod.review.application.trace.TracedService;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The guesses that lower the rank of a match of any rule. None of them removes a match. */
-record Doubts(Tables tables) {
+record Doubts(TracedService service) {
 
   List<String> of(Match match) {
     List<String> doubts = new ArrayList<>();
@@ -27,14 +29,14 @@ record Doubts(Tables tables) {
             "This may be tolerable if " + subjectOf(each) + " only logs, measures or caches.");
       }
     }
-    Fault.Trigger trigger = match.fault().trigger();
+    FaultKind.Trigger trigger = match.fault().trigger();
     if (operation.is(EntryPoint.Kind.METHOD)) {
       doubts.add("The caller of " + operation.entry().name() + " is not known.");
     } else if (operation.overlap() == Operation.Overlap.UNKNOWN
-        && match.fault() == Fault.JOB_ON_EVERY_REPLICA) {
+        && match.fault() == FaultKind.JOB_ON_EVERY_REPLICA) {
       doubts.add("The number of replicas is not known.");
     }
-    if (trigger == Fault.Trigger.RACE || trigger == Fault.Trigger.REDELIVERY) {
+    if (trigger == FaultKind.Trigger.RACE || trigger == FaultKind.Trigger.REDELIVERY) {
       operation
           .all(each ->
               each.is(Action.UNKNOWN)
@@ -44,20 +46,35 @@ record Doubts(Tables tables) {
           .forEach(each ->
               doubts.add("The effect of " + each.name() + " is not known, and may prevent this."));
       String table = last.rows().table();
-      if (match.fault() == Fault.LOST_UPDATE) {
+      Tables tables = service.tables();
+      if (match.fault() == FaultKind.LOST_UPDATE) {
         tables
             .unknownSuperclass(table)
             .ifPresent(name -> doubts.add("The superclass " + name + " may have a version."));
-      } else if ((last.is(Action.INSERT) || match.fault() == Fault.CHECK_THEN_INSERT)
+      } else if ((last.is(Action.INSERT) || match.fault() == FaultKind.CHECK_THEN_INSERT)
           && !tables.isDefined(table)) {
         doubts.add("The definition of the table was not found, and may have a unique key.");
       }
     }
+    if (trigger == FaultKind.Trigger.RACE && isOrdered(operation)) {
+      doubts.add("This is harmless if the row determines the ordering key of the tasks.");
+    }
     return doubts;
   }
 
-  private static boolean mayExclude(Effect unknown, Effect effect, Fault fault) {
-    boolean repeats = fault == Fault.JOB_ON_EVERY_REPLICA || fault == Fault.CONSUMER_NOT_IDEMPOTENT;
+  private boolean isOrdered(Operation handler) {
+    return handler.is(EntryPoint.Kind.TASK)
+        && service.operations().stream()
+            .flatMap(each -> each.all(Action.DURABLE))
+            .anyMatch(each ->
+                each.has(Trait.ORDERED)
+                    && each.target() instanceof Target.Queue queue
+                    && queue.names().contains(handler.entry().trigger()));
+  }
+
+  private static boolean mayExclude(Effect unknown, Effect effect, FaultKind fault) {
+    boolean repeats =
+        fault == FaultKind.JOB_ON_EVERY_REPLICA || fault == FaultKind.CONSUMER_NOT_IDEMPOTENT;
     return (repeats && effect.guards().contains(unknown.result()))
         || Vocabulary.LOCK.occursIn(unknown.name())
         || Vocabulary.COORDINATION_STORE.occursIn(unknown.name());

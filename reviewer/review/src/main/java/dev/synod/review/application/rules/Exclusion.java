@@ -44,7 +44,9 @@ final class Exclusion {
    * Returns whether anything keeps two executions with equal arguments from both having an effect.
    */
   boolean excludesEqualRuns(Operation operation, Effect effect) {
-    return isIsolated(effect) || locksAt(operation, effect).findAny().isPresent();
+    return effect.has(Trait.EXCLUSIVE)
+        || isIsolated(effect)
+        || locksAt(operation, effect).findAny().isPresent();
   }
 
   /**
@@ -52,6 +54,11 @@ final class Exclusion {
    * excluded.
    */
   Stream<Match> unlessExcluded(Match race) {
+    return race.effects().getLast().has(Trait.EXCLUSIVE) ? Stream.empty() : unlessLocked(race);
+  }
+
+  /** The same as {@link #unlessExcluded}, without regard to the condition of the write itself. */
+  Stream<Match> unlessLocked(Match race) {
     Effect read = race.effects().getFirst();
     Effect write = race.effects().getLast();
     if (isIsolated(write)) {
@@ -122,14 +129,13 @@ final class Exclusion {
   }
 
   private boolean isIsolated(Effect effect) {
-    return effect.has(Trait.EXCLUSIVE)
-        || effect
-            .scope()
-            .transaction()
-            .filter(each ->
-                each.has(Scope.Flag.SERIALIZABLE)
-                    || (each.has(Scope.Flag.REPEATABLE_READ) && effect.is(Action.UPDATE) && !mysql))
-            .isPresent();
+    return effect
+        .scope()
+        .transaction()
+        .filter(each ->
+            each.has(Scope.Flag.SERIALIZABLE)
+                || (each.has(Scope.Flag.REPEATABLE_READ) && effect.is(Action.UPDATE) && !mysql))
+        .isPresent();
   }
 
   /** Returns the locks, locking reads, claims and versioned updates that apply to an effect. */
@@ -152,6 +158,7 @@ final class Exclusion {
                 each.is(Action.UPDATE)
                     && effect.isWrite()
                     && transaction.isPresent()
+                    && !each.has(Trait.HANDWRITTEN)
                     && tables.hasVersion(each.rows().table())
                     && each.scope().transaction().equals(transaction)))
         .flatMap(all -> all);

@@ -1,6 +1,9 @@
 package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Finds the writes that depend on a query which the same write of another execution would change.
  */
-record InsertRules(Tables tables, Exclusion exclusion) {
+record InsertRules(Tables tables, Safeguards safeguards, Exclusion exclusion) {
 
   /** Two runs of a job are left to the rule for jobs. */
   Stream<Match> checkThenInsert(Operation operation) {
@@ -40,6 +43,7 @@ record InsertRules(Tables tables, Exclusion exclusion) {
                 .map(each ->
                     each.decidedIn(each.effects().getFirst().scope())
                         .about(checkedColumns(each.effects().getFirst().rows())))
+                .flatMap(this::withEarlierEffects)
                 .flatMap(exclusion::unlessExcluded));
   }
 
@@ -74,7 +78,7 @@ record InsertRules(Tables tables, Exclusion exclusion) {
   private static Match unenforced(Operation operation, Effect check, Effect write) {
     String table = write.rows().table();
     return new Match(
-        Fault.CHECK_THEN_INSERT,
+        FaultKind.CHECK_THEN_INSERT,
         table,
         write.location(),
         operation,
@@ -82,16 +86,15 @@ record InsertRules(Tables tables, Exclusion exclusion) {
         check.name()
             + " decides on a write to "
             + table
-            + ", but no lock or unique constraint in the source enforces the check.",
-        "Add a unique constraint on the checked columns, and handle its violation outside the"
-            + " transaction. For a limit or a range, lock the parent row before the check.");
+            + ", but no lock or unique constraint in the source enforces the check.");
   }
 
   /** An operation that rejects an existing row fails either way, so only a get-or-create counts. */
   private static Stream<Match> unhandled(Operation operation, Effect check, Effect write) {
     if (!write.is(Action.INSERT)
         || !write.guards().contains(check.result().absent())
-        || operation.is(EntryPoint.Kind.LISTENER)
+        || operation.isConsumer()
+        || write.handlesFailure()
         || write
             .scope()
             .outward()
@@ -101,16 +104,43 @@ record InsertRules(Tables tables, Exclusion exclusion) {
     }
     return Stream.of(
         new Match(
-                Fault.UNHANDLED_DUPLICATE,
-                write.rows().table(),
-                write.location(),
-                operation,
-                List.of(check, write),
-                "If %s finds no row in two operations, the second fails at %s."
-                    .formatted(check.name(), write.name()),
-                "Catch DataIntegrityViolationException outside the transaction and read the row"
-                    + " again, or use an upsert.")
-            .doubting(List.of("The unique key keeps the data correct.")));
+            FaultKind.UNHANDLED_DUPLICATE,
+            write.rows().table(),
+            write.location(),
+            operation,
+            List.of(check, write),
+            "If %s finds no row in two operations, the second fails at %s."
+                .formatted(check.name(), write.name())));
+  }
+
+  /** A unique key cannot undo the effects that precede the insert outside its transaction. */
+  private Stream<Match> withEarlierEffects(Match race) {
+    Effect check = race.effects().getFirst();
+    Effect insert = race.effects().getLast();
+    List<Fact> lasting =
+        race.operation()
+            .before(insert)
+            .filter(each ->
+                each.guards().contains(check.result().absent())
+                    && safeguards.accumulates(each)
+                    && (each.isOutbound()
+                        || race.transaction().isEmpty()
+                        || !race.transaction().equals(each.scope().transaction())))
+            .map(CodeFacts::effectOf)
+            .toList();
+    if (!lasting.isEmpty()) {
+      return Stream.of(
+          race.advising(
+              new Advice(
+                  FaultKind.REPEATED_REQUEST,
+                  Stream.concat(Stream.of(Fact.ROWS), lasting.stream()).toList())));
+    }
+    if (race.fault() == FaultKind.CHECK_THEN_INSERT) {
+      return Stream.of(race);
+    }
+    return safeguards.reportsDuplicate(race.operation())
+        ? Stream.empty()
+        : Stream.of(race.doubting(List.of("The unique key keeps the data correct.")));
   }
 
   private String checkedColumns(Target.Rows check) {

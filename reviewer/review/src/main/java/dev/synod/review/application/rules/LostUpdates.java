@@ -2,6 +2,7 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -89,11 +90,65 @@ final class LostUpdates {
         .flatMap(exclusion::unlessExcluded);
   }
 
+  /**
+   * Finds the conditional updates after which an operation continues even if no row has changed.
+   */
+  Stream<Match> ignoredRowCounts(Operation operation) {
+    return operation
+        .all(each ->
+            each.has(Trait.EXCLUSIVE)
+                && each.is(Action.UPDATE)
+                && !operation.is(EntryPoint.Kind.JOB)
+                && (!each.rows().changes().isEmpty() || each.has(Trait.RELATIVE))
+                && operation.after(each).noneMatch(later -> later.guards().contains(each.result())))
+        .flatMap(write ->
+            operation
+                .after(write)
+                .filter(later ->
+                    (later.is(Action.SEND) || safeguards.accumulates(later))
+                        && !later.inputs().contains(write.result()))
+                .filter(any ->
+                    write.guards().stream()
+                        .anyMatch(tested ->
+                            operation.effects().get(tested.effect()).sharesTableWith(write)))
+                .map(later ->
+                    "The loser of a race still reaches "
+                        + later.name()
+                        + (later.rows().table().isEmpty() ? "" : " of " + later.rows().table())
+                        + ".")
+                .findFirst()
+                .or(() ->
+                    Optional.of("The loser of a race succeeds without its change.")
+                        .filter(any ->
+                            write.has(Trait.UNCHECKED)
+                                && write.rows().changes().stream()
+                                    .anyMatch(Target.Change::computed)))
+                .stream()
+                .flatMap(harm ->
+                    operation
+                        .before(write)
+                        .filter(each -> each.is(Action.READ) && each.sharesTableWith(write))
+                        .limit(1)
+                        .map(read ->
+                            new Match(
+                                    FaultKind.LOST_UPDATE,
+                                    write.rows().table(),
+                                    write.location(),
+                                    operation,
+                                    List.of(read, write),
+                                    write.name()
+                                        + " is conditional, but nothing checks its row count. "
+                                        + harm)
+                                .decidedIn(read.scope()))))
+        .flatMap(exclusion::unlessLocked);
+  }
+
   private Stream<Effect> unversioned(Operation operation) {
     return operation
         .all(Action.UPDATE)
-        .filter(
-            write -> !write.rows().changes().isEmpty() && !tables.hasVersion(write.rows().table()));
+        .filter(write ->
+            !write.rows().changes().isEmpty()
+                && (write.has(Trait.HANDWRITTEN) || !tables.hasVersion(write.rows().table())));
   }
 
   private Stream<Update> rivalsOf(Operation operation, Effect write) {
@@ -161,7 +216,7 @@ final class LostUpdates {
   private Stream<Match> undoneChanges(Operation operation, Effect write) {
     Target.Change change = write.rows().changes().getFirst();
     boolean exposed =
-        operation.is(EntryPoint.Kind.LISTENER)
+        operation.isConsumer()
             || operation
                 .all(Action.CALL)
                 .anyMatch(each ->
@@ -200,18 +255,18 @@ final class LostUpdates {
         change.old().field().isEmpty()
             ? "A value in " + table
             : fieldOf(write, change.old().field());
-    String fix =
-        write.has(Trait.REDIS)
-            ? "Use an atomic command such as INCRBY, or a script."
-            : "Change only this column, in one conditional update, or add a version (@Version).";
     return new Match(
-            Fault.LOST_UPDATE,
+            FaultKind.LOST_UPDATE,
             write.has(Trait.REDIS) ? write.scope().name() : table,
             change.location(),
             operation,
             List.of(operation.effects().get(change.old().effect()), write),
-            field + " is read and written without a version or a lock. " + harm,
-            fix)
+            field
+                + " is read and written without a version or a lock. "
+                + harm
+                + (tables.hasPassiveVersion(table)
+                    ? " @Version has no effect without an OptimisticLockerInnerInterceptor."
+                    : ""))
         .about(fieldOf(write, change.old().field()));
   }
 

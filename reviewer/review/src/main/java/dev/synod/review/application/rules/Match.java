@@ -1,5 +1,7 @@
 package dev.synod.review.application.rules;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.engines.store.Location;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.Operation;
@@ -14,26 +16,26 @@ import java.util.stream.Stream;
  * @param cause what one fix changes; matches with the same cause are reported once
  * @param object as in {@link Occurrence}
  * @param effects those at fault; the report shows the path to the last
+ * @param advice with only those facts that the effects do not show
  */
 record Match(
-    Fault fault,
+    FaultKind fault,
     String cause,
     String object,
     Location location,
     Operation operation,
     List<Effect> effects,
     String problem,
-    String fix,
+    Advice advice,
     List<String> doubts) {
 
   Match(
-      Fault fault,
+      FaultKind fault,
       String cause,
       Location location,
       Operation operation,
       List<Effect> effects,
-      String problem,
-      String fix) {
+      String problem) {
     this(
         fault,
         cause,
@@ -42,12 +44,12 @@ record Match(
         operation,
         effects,
         problem,
-        fix,
+        Advice.of(fault),
         List.of());
   }
 
-  Match(Fault fault, String cause, Operation operation, Effect effect, String problem, String fix) {
-    this(fault, cause, effect.location(), operation, List.of(effect), problem, fix);
+  Match(FaultKind fault, String cause, Operation operation, Effect effect, String problem) {
+    this(fault, cause, effect.location(), operation, List.of(effect), problem);
   }
 
   Optional<Scope> transaction() {
@@ -62,7 +64,7 @@ record Match(
   }
 
   Match about(String other) {
-    return new Match(fault, cause, other, location, operation, effects, problem, fix, doubts);
+    return new Match(fault, cause, other, location, operation, effects, problem, advice, doubts);
   }
 
   /**
@@ -79,7 +81,7 @@ record Match(
         operation,
         effects,
         problem,
-        fix,
+        advice,
         doubts);
   }
 
@@ -92,7 +94,11 @@ record Match(
         operation,
         effects,
         problem,
-        fix,
+        advice,
         Stream.concat(doubts.stream(), more.stream()).distinct().toList());
+  }
+
+  Match advising(Advice other) {
+    return new Match(fault, cause, object, location, operation, effects, problem, other, doubts);
   }
 }

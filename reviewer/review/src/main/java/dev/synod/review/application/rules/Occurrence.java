@@ -1,5 +1,7 @@
 package dev.synod.review.application.rules;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.engines.store.Location;
 import dev.synod.findings.Finding;
 import dev.synod.findings.Finding.Step;
@@ -23,13 +25,13 @@ import java.util.stream.Stream;
  * @param doubts a sentence for each guess that lowers the rank
  */
 public record Occurrence(
-    Fault fault,
+    FaultKind fault,
     String cause,
     String object,
     String method,
     Location location,
     String problem,
-    String fix,
+    Advice advice,
     List<Step> path,
     List<Caller> callers,
     List<String> doubts) {
@@ -49,7 +51,7 @@ public record Occurrence(
 
   Occurrence renamed(String otherCause, String otherMethod) {
     return new Occurrence(
-        fault, otherCause, object, otherMethod, location, problem, fix, path, callers, doubts);
+        fault, otherCause, object, otherMethod, location, problem, advice, path, callers, doubts);
   }
 
   /**
@@ -66,7 +68,7 @@ public record Occurrence(
             method,
             location,
             problem,
-            fix,
+            advice,
             path,
             Stream.concat(callers.stream(), other.callers.stream()).distinct().toList(),
             doubts);

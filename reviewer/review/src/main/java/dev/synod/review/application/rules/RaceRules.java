@@ -2,6 +2,7 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -34,9 +35,6 @@ record RaceRules(TracedService service, Safeguards safeguards, Exclusion exclusi
     String problem =
         "The lock (%s) is released before %s commits, so the next holder reads the old rows."
             .formatted(unlock.name(), transaction.get().name());
-    String fix =
-        "Take the lock outside the transaction, or lock the row with SELECT ... FOR UPDATE. Synod's"
-            + " DistributedLock.run holds its lock until the commit.";
     return operation
         .before(unlock)
         .filter(write ->
@@ -46,13 +44,12 @@ record RaceRules(TracedService service, Safeguards safeguards, Exclusion exclusi
         .findFirst()
         .map(write ->
             new Match(
-                    Fault.UNLOCK_BEFORE_COMMIT,
+                    FaultKind.UNLOCK_BEFORE_COMMIT,
                     unlock.scope().name(),
                     unlock.location(),
                     operation,
                     List.of(write, unlock),
-                    problem,
-                    fix)
+                    problem)
                 .decidedIn(transaction.get()));
   }
 
@@ -67,7 +64,6 @@ record RaceRules(TracedService service, Safeguards safeguards, Exclusion exclusi
                 .map(each -> each.count() + " replicas (" + each.location() + ") run")
                 .orElse("All replicas run")
             + " this job without a lock, and each reaches ";
-    String fix = "Add Synod's @OnOneInstance, or claim each row with a conditional update.";
     return job.all(each ->
             safeguards.accumulates(each)
                 || (each.is(Action.SEND)
@@ -79,12 +75,11 @@ record RaceRules(TracedService service, Safeguards safeguards, Exclusion exclusi
         .sorted(Comparator.comparing(Doubts::suggestsLog).thenComparing(Effect::isWrite))
         .map(effect ->
             new Match(
-                Fault.JOB_ON_EVERY_REPLICA,
+                FaultKind.JOB_ON_EVERY_REPLICA,
                 job.entry().name(),
                 job.entry().location(),
                 job,
                 List.of(effect),
-                problem + effect.name() + ".",
-                fix));
+                problem + effect.name() + "."));
   }
 }

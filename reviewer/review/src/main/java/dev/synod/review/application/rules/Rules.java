@@ -1,5 +1,6 @@
 package dev.synod.review.application.rules;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.findings.Finding;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
@@ -24,13 +25,13 @@ import java.util.stream.Stream;
 public final class Rules {
 
   /** The faults of a client that an outbox removes together, the most harmful first. */
-  private static final List<Fault> FIXED_BY_OUTBOX =
+  private static final List<FaultKind> FIXED_BY_OUTBOX =
       List.of(
-          Fault.DUAL_WRITE,
-          Fault.WORK_IN_MEMORY,
-          Fault.SEND_AFTER_COMMIT,
-          Fault.UNCONFIRMED_SEND,
-          Fault.CALL_IN_TRANSACTION);
+          FaultKind.DUAL_WRITE,
+          FaultKind.WORK_IN_MEMORY,
+          FaultKind.SEND_AFTER_COMMIT,
+          FaultKind.UNCONFIRMED_SEND,
+          FaultKind.CALL_IN_TRANSACTION);
 
   private Rules() {}
 
@@ -46,8 +47,9 @@ public final class Rules {
     return List.of(
         updates::dependentChanges,
         updates::wholeRowWrites,
+        updates::ignoredRowCounts,
         races::unlockBeforeCommit,
-        new InsertRules(service.tables(), exclusion)::checkThenInsert,
+        new InsertRules(service.tables(), safeguards, exclusion)::checkThenInsert,
         races::jobOnEveryReplica,
         delivery::dualWrite,
         delivery::sendAfterCommit,
@@ -63,6 +65,7 @@ public final class Rules {
         transactions::callInTransaction,
         transactions::noTransactionManager,
         transactions::noTransaction,
+        transactions::taskOutsideTransaction,
         transactions::writeAfterCommit,
         transactions::rollbackOnly,
         clients::requestNeverSent,
@@ -125,11 +128,12 @@ public final class Rules {
    */
   private static boolean sharesFix(Match first, Match second) {
     if (first.fault() == second.fault()) {
-      if (first.fault() == Fault.CONSUMER_NOT_IDEMPOTENT || first.fault() == Fault.NO_TRANSACTION) {
+      if (first.fault() == FaultKind.CONSUMER_NOT_IDEMPOTENT
+          || first.fault() == FaultKind.NO_TRANSACTION) {
         return true;
       }
       return (FIXED_BY_OUTBOX.contains(first.fault())
-              || first.fault() == Fault.UNLOCK_BEFORE_COMMIT)
+              || first.fault() == FaultKind.UNLOCK_BEFORE_COMMIT)
           && first.transaction().isPresent()
           && first.transaction().equals(second.transaction());
     }
@@ -137,8 +141,8 @@ public final class Rules {
     return FIXED_BY_OUTBOX.containsAll(List.of(first.fault(), second.fault()))
         && first.cause().equals(second.cause())
         && (sameCall
-            || second.fault() == Fault.CALL_IN_TRANSACTION
-            || second.fault() == Fault.UNCONFIRMED_SEND);
+            || second.fault() == FaultKind.CALL_IN_TRANSACTION
+            || second.fault() == FaultKind.UNCONFIRMED_SEND);
   }
 
   private static Occurrence occurrence(TracedService service, Match match) {
@@ -157,10 +161,12 @@ public final class Rules {
         service.program().memberAt(match.location()),
         match.location(),
         match.problem(),
-        match.fix(),
+        match
+            .advice()
+            .completedBy(CodeFacts.of(service.service(), match.operation(), match.effects())),
         pathOf(match),
         List.of(caller),
-        match.doubting(new Doubts(service.tables()).of(match)).doubts());
+        match.doubting(new Doubts(service).of(match)).doubts());
   }
 
   /** Lists the effects in their order, with the methods that lead to the last. */

@@ -9,11 +9,14 @@ import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
 import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
+import dev.synod.review.application.syntax.JavaType;
+import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.trace.Tables;
 import dev.synod.review.application.trace.TracedService;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Recognizes the code that makes a repetition or a lost effect harmless. */
@@ -22,7 +25,19 @@ final class Safeguards {
   private final Tables tables;
   private final List<Operation> jobs;
 
+  /** The classes with an exception handler for a duplicate key. */
+  private final List<SourceType> conflictHandlers;
+
   Safeguards(TracedService service) {
+    conflictHandlers =
+        service
+            .program()
+            .types()
+            .filter(type ->
+                type.annotations().all().stream()
+                        .anyMatch(each -> each.name().contains("Controller"))
+                    && type.methods().anyMatch(Safeguards::handlesDuplicate))
+            .toList();
     tables = service.tables();
 
     jobs = service.operations().stream().filter(each -> each.is(EntryPoint.Kind.JOB)).toList();
@@ -73,11 +88,12 @@ final class Safeguards {
 
   /** Returns whether a second execution of an effect adds to the first. */
   boolean accumulates(Effect effect) {
-    if (effect.has(Trait.REPEATABLE) || effect.handlesFailure()) {
+    if ((effect.has(Trait.REPEATABLE) && !effect.has(Trait.VARYING)) || effect.handlesFailure()) {
       return false;
     }
     return switch (effect.action()) {
       case MAIL -> true;
+      case DURABLE -> effect.has(Trait.VARYING);
       case CALL ->
           effect.isOutbound()
               && effect.target() instanceof Target.Remote remote
@@ -90,7 +106,7 @@ final class Safeguards {
 
   /** Returns whether an operation notices that an earlier execution has had an effect. */
   boolean detectsRepetition(Operation operation, Effect effect) {
-    return effect.scope().isWithin(Scope.Kind.ONCE)
+    return isCoveredByKey(effect)
         || Exclusion.claimsOf(operation, effect).findAny().isPresent()
         || effect.guards().stream().anyMatch(tested -> changesOutcome(operation, tested))
         || operation
@@ -104,6 +120,28 @@ final class Safeguards {
                     && rejectsRepetition(each)
                     && (each.index() < effect.index()
                         || (effect.isWrite() && effect.scope().transaction().isPresent())));
+  }
+
+  /**
+   * Returns whether a library's idempotency key covers an effect. A key that commits with a
+   * transaction is lost in a rollback, and so covers only the changes of that transaction.
+   */
+  private static boolean isCoveredByKey(Effect effect) {
+    return effect.scope().isWithin(Scope.Kind.ONCE)
+        || effect
+            .scope()
+            .outward()
+            .anyMatch(each ->
+                each.kind() == Scope.Kind.COMMITS_ONCE
+                    && (effect.scope().isWithin(Scope.Kind.AFTER_COMMIT)
+                        || ((effect.isWrite() || effect.is(Action.DURABLE))
+                            && each.transaction().equals(effect.scope().transaction()))));
+  }
+
+  /** Returns whether a library runs an effect again after a failure, and only then. */
+  static boolean isResumed(Effect effect) {
+    return effect.scope().isWithin(Scope.Kind.REPEATED)
+        || effect.scope().isWithin(Scope.Kind.COMMITS_ONCE);
   }
 
   /** Whether the operation writes what a condition tests, other than an amount. */
@@ -139,5 +177,26 @@ final class Safeguards {
                 key.stream()
                     .noneMatch(
                         column -> rows.values().getOrDefault(column, Symbol.UNKNOWN).varies()));
+  }
+
+  /** Returns whether the application has chosen the response of a route to a duplicate key. */
+  boolean reportsDuplicate(Operation operation) {
+    return operation.is(EntryPoint.Kind.ROUTE)
+        && conflictHandlers.stream()
+            .anyMatch(type ->
+                type.type().name().equals(operation.entry().type())
+                    || type.annotations().all().stream()
+                        .anyMatch(each -> each.name().endsWith("ControllerAdvice")));
+  }
+
+  private static boolean handlesDuplicate(SourceType.Method method) {
+    return method.annotations().find("ExceptionHandler").stream()
+        .flatMap(each ->
+            Stream.concat(
+                each.classes("value", "exception"),
+                IntStream.range(0, method.arity())
+                    .mapToObj(at -> method.parameterType(at, JavaType.UNKNOWN))))
+        .anyMatch(
+            type -> type.simpleName().matches("(DataIntegrityViolation|DuplicateKey)Exception"));
   }
 }

@@ -1,11 +1,13 @@
 package dev.synod.review.application.rules;
 
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.engines.store.Location;
 import dev.synod.findings.Finding;
 import dev.synod.findings.Finding.Evidence;
 import dev.synod.findings.Finding.Step;
+import dev.synod.findings.Rule;
 import dev.synod.review.application.operation.EntryPoint;
-import dev.synod.review.source.RuleTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
  * @param subject the cause, such as {@code Loans.lend} or an entity
  * @param occurrences not empty; the least doubtful first
  */
-public record Suspicion(Fault fault, String subject, List<Occurrence> occurrences) {
+public record Suspicion(FaultKind fault, String subject, List<Occurrence> occurrences) {
 
   public Location location() {
     return occurrences.getFirst().location();
@@ -27,14 +29,38 @@ public record Suspicion(Fault fault, String subject, List<Occurrence> occurrence
 
   /** Returns the problem of the first occurrence of each rule, and the doubts about the first. */
   public String problem() {
-    Map<Fault, String> problems = new LinkedHashMap<>();
+    Map<FaultKind, String> problems = new LinkedHashMap<>();
     occurrences.forEach(each -> problems.putIfAbsent(each.fault(), each.problem()));
     return Stream.concat(problems.values().stream(), occurrences.getFirst().doubts().stream())
         .collect(Collectors.joining(" "));
   }
 
-  public String fix() {
-    return occurrences.getFirst().fix();
+  /**
+   * Returns the advice of the first occurrence, for the code of all that need the same kind of
+   * repair.
+   */
+  public Advice advice() {
+    return combine(occurrences.getFirst(), occurrences.stream());
+  }
+
+  /** Returns the advice for the occurrences in one operation. */
+  public Advice adviceAt(Occurrence one) {
+    EntryPoint entry = one.callers().getFirst().entry();
+    return combine(
+        one,
+        occurrences.stream()
+            .filter(
+                each -> each.callers().stream().anyMatch(caller -> caller.entry().equals(entry))));
+  }
+
+  private static Advice combine(Occurrence leading, Stream<Occurrence> all) {
+    FaultKind kind = leading.advice().kind();
+    return new Advice(
+        kind,
+        all.map(Occurrence::advice)
+            .filter(each -> each.kind() == kind)
+            .flatMap(each -> each.facts().stream())
+            .toList());
   }
 
   public List<Step> path() {
@@ -85,7 +111,7 @@ public record Suspicion(Fault fault, String subject, List<Occurrence> occurrence
                 otherPlaces().stream().map(shown).map(Location::toString))
             .collect(Collectors.joining(", "));
     return new Finding(
-        RuleTable.get(fault.rule()),
+        new Rule(fault.rule(), "Suspicion: " + fault.title(), fault.explanation()),
         subject,
         at,
         level,
@@ -93,7 +119,7 @@ public record Suspicion(Fault fault, String subject, List<Occurrence> occurrence
         Stream.of(new Evidence("Trigger", fault.event(), ""), new Evidence("Also", others, ""))
             .filter(each -> !each.text().isEmpty())
             .toList(),
-        List.of(new Finding.Fix(at, fix())),
+        List.of(new Finding.Fix(at, advice().fix())),
         conclusion,
         path(),
         null);

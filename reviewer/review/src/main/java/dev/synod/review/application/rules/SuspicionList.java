@@ -1,5 +1,6 @@
 package dev.synod.review.application.rules;
 
+import dev.synod.core.fault.FaultKind;
 import dev.synod.engines.store.Location;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,9 +15,9 @@ public final class SuspicionList {
       Comparator.comparing(Location::file).thenComparingInt(Location::line);
 
   /** One line can lead to several sends, each of which needs its own repair. */
-  private record Place(Fault fault, String object, Location location, Location send) {}
+  private record Place(FaultKind fault, String object, Location location, Location send) {}
 
-  private record Group(Fault fault, String subject) {}
+  private record Group(FaultKind fault, String subject) {}
 
   private final Map<Place, Occurrence> occurrences = new LinkedHashMap<>();
   private final Map<Place, Group> groups = new HashMap<>();
@@ -33,7 +34,7 @@ public final class SuspicionList {
               each.fault(),
               each.object(),
               each.location(),
-              each.fault() == Fault.DUAL_WRITE
+              each.fault() == FaultKind.DUAL_WRITE
                   ? each.callers().getFirst().locations().getLast()
                   : each.location());
       Occurrence known = occurrences.get(place);

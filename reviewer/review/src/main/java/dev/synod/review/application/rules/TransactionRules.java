@@ -2,6 +2,7 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 
 /** The faults in the extent of a transaction. */
 record TransactionRules(TracedService service) {
-  private static final String ONE_TRANSACTION =
-      "Use one transaction, or begin the second after the first has ended.";
 
   private String exhaustingRequests() {
     OptionalInt size = service.service().poolSize();
@@ -39,8 +38,7 @@ record TransactionRules(TracedService service) {
     return effect
         .scope()
         .nearest(Scope.Kind.TRANSACTION)
-        .filter(
-            any -> !operation.is(EntryPoint.Kind.JOB) && !operation.is(EntryPoint.Kind.LISTENER))
+        .filter(any -> !operation.is(EntryPoint.Kind.JOB) && !operation.isConsumer())
         .filter(holder ->
             connectsLazily()
                 ? operation
@@ -78,13 +76,7 @@ record TransactionRules(TracedService service) {
                       inner.name(),
                       holderAt(operation, inner).orElseThrow().name(),
                       exhaustingRequests());
-          return new Match(
-                  Fault.NESTED_TRANSACTION,
-                  inner.name(),
-                  operation,
-                  inner,
-                  problem,
-                  ONE_TRANSACTION)
+          return new Match(FaultKind.NESTED_TRANSACTION, inner.name(), operation, inner, problem)
               .decidedIn(holderAt(operation, inner).orElseThrow());
         });
   }
@@ -124,13 +116,12 @@ record TransactionRules(TracedService service) {
         "%s, in a new transaction, waits for the row that %s has locked in the suspended one."
             .formatted(write.name(), lock.name());
     return new Match(
-        Fault.NESTED_TRANSACTION,
+        FaultKind.NESTED_TRANSACTION,
         inner.name(),
         inner.location(),
         operation,
         List.of(lock, write),
-        problem + " One execution deadlocks.",
-        ONE_TRANSACTION);
+        problem + " One execution deadlocks.");
   }
 
   Stream<Match> callInTransaction(Operation operation) {
@@ -148,20 +139,18 @@ record TransactionRules(TracedService service) {
                       call.name(),
                       exhaustingRequests());
           return new Match(
-                  Fault.CALL_IN_TRANSACTION,
+                  FaultKind.CALL_IN_TRANSACTION,
                   call.client(),
                   operation,
                   call,
                   problem
-                      + (call.has(Trait.ADDITIVE) ? " A rollback leaves the object behind." : ""),
-                  "Make the call before or after the transaction.")
+                      + (call.has(Trait.ADDITIVE) ? " A rollback leaves the object behind." : ""))
               .decidedIn(holderAt(operation, call).orElseThrow());
         });
   }
 
   Stream<Match> noTransactionManager(Operation operation) {
     String problem = "@Transactional has no effect on MongoDB without a MongoTransactionManager.";
-    String fix = "Declare a MongoTransactionManager bean, and use a replica set.";
     return operation
         .all(each ->
             each.isWrite() && each.has(Trait.MONGODB) && each.scope().transaction().isPresent())
@@ -170,13 +159,12 @@ record TransactionRules(TracedService service) {
             any -> service.factories().stream().noneMatch(TransactionRules::mayCreateMongoManager))
         .map(write ->
             new Match(
-                Fault.NO_TRANSACTION_MANAGER,
+                FaultKind.NO_TRANSACTION_MANAGER,
                 "MongoDB",
                 write.scope().transaction().orElseThrow().location(),
                 operation,
                 List.of(write),
-                problem,
-                fix));
+                problem));
   }
 
   /** The factory returns a transaction manager, and names or imports that of MongoDB. */
@@ -197,7 +185,7 @@ record TransactionRules(TracedService service) {
             .all(each -> each.isWrite() && isOfJdbc(each) && each.scope().transaction().isEmpty())
             .filter(each -> !each.rows().table().isEmpty())
             .filter(each ->
-                Stream.of(Scope.Kind.CATCH, Scope.Kind.ONCE, Scope.Kind.AFTER_COMMIT)
+                Stream.of(Scope.Kind.CATCH, Scope.Kind.AFTER_COMMIT)
                     .noneMatch(each.scope()::isWithin))
             .toList();
     return writes.stream()
@@ -246,15 +234,47 @@ record TransactionRules(TracedService service) {
             ? ""
             : ", because a call within the bean bypasses @Transactional on " + method.name();
     return new Match(
-        Fault.NO_TRANSACTION,
+        FaultKind.NO_TRANSACTION,
         method.name(),
         bypassed
             .map(Scope::location)
             .orElse(second.scope().lineSeenFrom(first.scope(), second.location())),
         operation,
         List.of(first, second),
-        "%s and %s commit separately%s.".formatted(first.name(), second.name(), reason),
-        "Add @Transactional to the method that is called from outside the bean.");
+        "%s and %s commit separately%s.".formatted(first.name(), second.name(), reason));
+  }
+
+  /**
+   * Finds the tasks and outbox records that share a transaction with none of the operation's
+   * writes.
+   */
+  Stream<Match> taskOutsideTransaction(Operation operation) {
+    return operation
+        .all(each ->
+            joinsTransaction(each)
+                && !each.handlesFailure()
+                && !each.scope().isWithin(Scope.Kind.AFTER_COMMIT)
+                && !(operation.isConsumer() && each.guards().isEmpty()))
+        .flatMap(task -> {
+          List<Effect> writes =
+              operation
+                  .around(task)
+                  .filter(each -> each.isWrite() && !each.handlesFailure())
+                  .toList();
+          Optional<Scope> own = task.scope().transaction();
+          return writes.stream()
+              .limit(1)
+              .filter(any ->
+                  own.isEmpty()
+                      || writes.stream().noneMatch(each -> each.scope().transaction().equals(own)))
+              .map(write -> noTransaction(operation, write, task));
+        });
+  }
+
+  private static boolean joinsTransaction(Effect effect) {
+    return effect.is(Action.DURABLE)
+        && effect.has(Trait.TRANSACTIONAL)
+        && !effect.has(Trait.MANUAL);
   }
 
   private static boolean isOfJpa(Effect effect) {
@@ -263,10 +283,11 @@ record TransactionRules(TracedService service) {
 
   /** Plain JDBC commits such a write when it restores auto-commit, so only JPA loses the write. */
   Stream<Match> writeAfterCommit(Operation operation) {
-    String problem = " joins a transaction that has committed, so JPA does not flush the change.";
-    String fix = "Run the listener in the BEFORE_COMMIT phase, or in a transaction of its own.";
+    String problem = " joins a transaction that has committed, so the change is lost.";
     return operation
-        .all(each -> isOfJpa(each) && each.scope().isWithin(Scope.Kind.AFTER_COMMIT))
+        .all(each ->
+            (isOfJpa(each) || joinsTransaction(each))
+                && each.scope().isWithin(Scope.Kind.AFTER_COMMIT))
         // With open-in-view, a later transaction flushes the change.
         .filter(write -> operation.after(write).noneMatch(each -> each.is(Action.BEGIN)))
         .flatMap(write ->
@@ -275,18 +296,16 @@ record TransactionRules(TracedService service) {
                 .nearest(Scope.Kind.AFTER_COMMIT, Scope.Kind.TRANSACTION, Scope.Kind.SUSPENDED)
                 .map(listener ->
                     new Match(
-                        Fault.WRITE_AFTER_COMMIT,
+                        FaultKind.WRITE_AFTER_COMMIT,
                         listener.name(),
                         operation,
                         write,
-                        write.name() + problem,
-                        fix))
+                        write.name() + problem))
                 .stream());
   }
 
   Stream<Match> rollbackOnly(Operation operation) {
     String problem = " is caught within the transaction, which can then only roll back.";
-    String fix = "Catch the exception, or retry, outside the transaction.";
     return operation
         .all(TransactionRules::isOfJpa)
         .flatMap(write ->
@@ -298,11 +317,10 @@ record TransactionRules(TracedService service) {
                         && write.scope().transaction().filter(block::isWithin).isPresent())
                 .map(block ->
                     new Match(
-                        Fault.ROLLBACK_ONLY,
+                        FaultKind.ROLLBACK_ONLY,
                         block.name(),
                         operation,
                         write,
-                        "A conflict of " + write.name() + problem,
-                        fix)));
+                        "A conflict of " + write.name() + problem)));
   }
 }

@@ -181,7 +181,19 @@ public final class Program {
         return byName(each);
       }
     }
-    return byName(implicit.stream().filter(this::isOfJdk).findFirst().orElse(name));
+    return byName(
+        implicit.stream()
+            .filter(each -> isOfJdk(each) || isOfSynod(each))
+            .findFirst()
+            .orElse(name));
+  }
+
+  /**
+   * The table of calls has Synod's types with their packages, because names such as Tasks are
+   * common.
+   */
+  private static boolean isOfSynod(String name) {
+    return name.startsWith("dev.synod.") && LibraryCall.listsType(name);
   }
 
   private boolean isOfJdk(String name) {

@@ -341,6 +341,7 @@ final class Beans {
             .filter(each ->
                 type.isKnown() && each.returnType(JavaType.UNKNOWN).name().equals(type.name()))
             .toList();
+    candidates = prefer(candidates, each -> each.returnType(JavaType.UNKNOWN).equals(type));
     candidates =
         prefer(
             candidates,

@@ -143,7 +143,7 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
   /** An update is safe if the database computes the value, or tests a column that it assigns. */
   private Value update(SqlShape shape, BoundSql bound, Target.Rows rows) {
     Map<String, Symbol> values = new TreeMap<>();
-    List<Trait> traits = new ArrayList<>();
+    List<Trait> traits = new ArrayList<>(List.of(Trait.HANDWRITTEN));
     List<Target.Change> changes = new ArrayList<>();
     shape
         .assignments()
@@ -298,6 +298,9 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
       if (instance.isNew() && changes.isEmpty()) {
         instance.fields.forEach(
             (name, field) -> changes.addAll(transitions(table, Tables.column(name), field)));
+      }
+      if (interpreter.beans.tables.hasVersionCondition(table)) {
+        return write(Action.UPDATE, List.of(Trait.EXCLUSIVE), rows.changing(changes));
       }
       write(Action.UPDATE, traits, rows.changing(changes));
       return entity;

@@ -249,7 +249,7 @@ final class EntryPoints {
   }
 
   private String scheduleOf(Annotation job) {
-    return Stream.of("cron", "fixedRate", "fixedDelay")
+    return Stream.of("cron", "fixedRate", "fixedDelay", "every")
         .filter(key -> job.attribute(key, key + "String").isPresent())
         .map(key -> key + "=" + beans.textOf(job, key, key + "String"))
         .map(text -> (text + " " + job.value("timeUnit")).strip())
@@ -297,13 +297,27 @@ final class EntryPoints {
     int kept = interpreter.trace.effects.size();
     for (Interpreter.Handover each : List.copyOf(interpreter.handovers)) {
       // A callback for an unknown library is part of a request, but outlasts the start-up.
-      if (each.kind() == EntryPoint.Kind.JOB || runsAtStart(bean, method)) {
-        interpreter.reached.clear();
-        interpreter.restart(
-            new Scope(null, Scope.Kind.BRANCH, method.title(), each.location()), kept);
-        attempt(interpreter, each.task());
-        String name =
-            interpreter.trace.effects.stream()
+      if (each.kind() != EntryPoint.Kind.METHOD || runsAtStart(bean, method)) {
+        evaluate(each, entry, method, interpreter, kept);
+      }
+    }
+    return traced;
+  }
+
+  private void evaluate(
+      Interpreter.Handover callback,
+      EntryPoint owner,
+      SourceType.Method method,
+      Interpreter interpreter,
+      int kept) {
+    interpreter.reached.clear();
+    interpreter.restart(
+        new Scope(null, Scope.Kind.BRANCH, method.title(), callback.location()), kept);
+    attempt(interpreter, () -> callback.task().get().escape());
+    String name =
+        !callback.name().isEmpty()
+            ? callback.name()
+            : interpreter.trace.effects.stream()
                 .filter(effect -> !effect.target().equals(Target.NONE))
                 .limit(1)
                 .flatMap(effect -> effect.scope().outward())
@@ -311,18 +325,20 @@ final class EntryPoints {
                 .reduce((inner, outer) -> outer)
                 .map(Scope::name)
                 .orElse(method.title());
-        if ((interpreter.trace.effects.size() > kept || interpreter.cuts > 0)
-            && handedOver.add(List.of(name, each.location()))) {
-          keep(
-              traced(
-                  new EntryPoint(
-                      each.kind(), name, entry.type(), entry.method(), "", each.location()),
-                  false,
-                  interpreter));
-        }
-      }
+    if ((interpreter.trace.effects.size() > kept || interpreter.cuts > 0)
+        && handedOver.add(List.of(name, callback.location()))) {
+      keep(
+          traced(
+              new EntryPoint(
+                  callback.kind(),
+                  name,
+                  owner.type(),
+                  owner.method(),
+                  callback.trigger(),
+                  callback.location()),
+              false,
+              interpreter));
     }
-    return traced;
   }
 
   private void invoke(Interpreter interpreter, SourceType bean, SourceType.Method method) {
@@ -337,7 +353,7 @@ final class EntryPoints {
     Value result =
         new Proxies(interpreter)
             .invoke(
-                factory
+                factory || method.name().equals("<init>")
                     ? beans.injectedCall(self, method)
                     : new Call(self, "bean", method.name(), parameters, method.location()),
                 method);
@@ -369,7 +385,7 @@ final class EntryPoints {
     interpreter.reached.forEach(each -> used.add(each.owner()));
     Operation.Overlap overlap =
         switch (entry.kind()) {
-          case ROUTE, LISTENER -> Operation.Overlap.YES;
+          case ROUTE, LISTENER, TASK, STEP, COMPENSATION -> Operation.Overlap.YES;
           case METHOD -> Operation.Overlap.UNKNOWN;
           case JOB ->
               exclusive

@@ -112,6 +112,7 @@ record Expressions(Interpreter interpreter, Frame frame) {
     Call call = callOf(tree);
     Value result = interpreter.dispatch(call);
     new RemoteCalls(interpreter).drop(result, call);
+    interpreter.trace.discard(result);
     Value variable = frame.find(call.variable());
     if (variable == null && frame.self.instance() != null) {
       variable =

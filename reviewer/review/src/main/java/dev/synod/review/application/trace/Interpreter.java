@@ -61,8 +61,13 @@ final class Interpreter {
   private record Summary(
       Value result, Origins asserted, int exceptions, Collection<Effect> writes) {}
 
-  /** A callback that a framework calls later. */
-  record Handover(EntryPoint.Kind kind, Location location, Runnable task) {}
+  /**
+   * A callback that a framework calls later.
+   *
+   * @param name that of its entry point; empty if the methods that the callback calls give the name
+   */
+  record Handover(
+      EntryPoint.Kind kind, String name, String trigger, Location location, Supplier<Value> task) {}
 
   final Beans beans;
   final Program program;
@@ -97,8 +102,8 @@ final class Interpreter {
   /** Records the task among the arguments of a call, if there is one. */
   void handOver(Call call, EntryPoint.Kind kind) {
     taskOf(call)
-        .ifPresent(
-            task -> handovers.add(new Handover(kind, call.location(), () -> task.call(List.of()))));
+        .ifPresent(task ->
+            handovers.add(new Handover(kind, "", "", call.location(), () -> task.call(List.of()))));
   }
 
   /** Returns the first argument that a library can run. */

@@ -188,9 +188,13 @@ record LibraryEffects(Interpreter interpreter) {
       case READ, SAVE, INSERT, UPDATE, DELETE ->
           new DataAccess(interpreter, call, declaration).access(row);
       case SEND, MAIL, CALL -> new RemoteCalls(interpreter).call(call, row);
-      case LOCK, UNLOCK, ACKNOWLEDGE, REJECT, DURABLE, BEGIN, COMMIT ->
+      case LOCK, UNLOCK, ACKNOWLEDGE, REJECT, BEGIN, COMMIT ->
           trace.resultOf(trace.add(row.action(), row.traits(), call, Target.NONE));
       case TRANSACTION, LOCKED, ONCE, ASYNC, RETRY, JOB -> surround(call, row);
+      case DURABLE -> new DurableWork(interpreter, call, row).add();
+      case HANDLER, STEP -> new DurableWork(interpreter, call, row).register();
+      case CONFIGURE -> call.receiver().including(runTask(call, List.of(call.receiver())));
+      case INTERCEPT -> Value.UNKNOWN.with(new Terms.Intercepted(call.argument(0).text()));
       case IN_TRANSACTION ->
           Value.UNKNOWN.withText(String.valueOf(trace.scope.transaction().isPresent()));
       case PROCEED ->
@@ -198,7 +202,7 @@ record LibraryEffects(Interpreter interpreter) {
               ? Value.UNKNOWN
               : call.receiver().callback().call(List.of());
       case AFTER_COMMIT -> {
-        trace.deferUntilCommit(trace.scope.name(), call.location(), () -> runTask(call));
+        trace.deferUntilCommit(trace.scope.name(), call.location(), () -> runTask(call, List.of()));
         yield Value.UNKNOWN;
       }
       case PUBLISH -> {
@@ -249,6 +253,9 @@ record LibraryEffects(Interpreter interpreter) {
           ? random.with(new Terms.NewInEachAttempt(row.has(Trait.RANDOM)))
           : random;
     }
+    if (row.has(Trait.KEYED)) {
+      return RemoteCalls.asKey(Value.UNKNOWN, derive(call));
+    }
     if (row.result().isEmpty()) {
       return derive(call);
     }
@@ -279,18 +286,27 @@ record LibraryEffects(Interpreter interpreter) {
       interpreter.handOver(call, EntryPoint.Kind.JOB);
       return Value.UNKNOWN;
     }
-    return interpreter.trace.surround(
-        row,
-        call.receiver().terms().names().toList(),
-        interpreter.trace.scope.name(),
-        call,
-        () -> runTask(call));
+    Value.Callback surrounded =
+        arguments ->
+            interpreter.trace.surround(
+                row,
+                call.receiver().terms().names().toList(),
+                interpreter.trace.scope.name(),
+                call,
+                () -> runTask(call, arguments.stream().limit(1).toList()));
+    if (row.has(Trait.LAZY)) {
+      return Value.of(JavaType.UNKNOWN, surrounded);
+    }
+    return surrounded.call(
+        row.has(Trait.KEYED)
+            ? List.of(RemoteCalls.asKey(call.argument(0), call.argument(0)))
+            : List.of());
   }
 
-  private Value runTask(Call call) {
+  private Value runTask(Call call, List<Value> arguments) {
     return interpreter
         .taskOf(call)
-        .map(task -> task.call(List.of()))
+        .map(task -> task.call(arguments))
         .orElse(Value.UNKNOWN)
         .returned();
   }

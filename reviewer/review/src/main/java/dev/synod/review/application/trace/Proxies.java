@@ -53,6 +53,7 @@ record Proxies(Interpreter interpreter) {
         method.inheritedAnnotations().plus(method.owner().type().annotations());
     // From the inside out. An aspect without an order runs inside the transaction.
     body = advise(annotations, false, method, body);
+    body = deduplicate(annotations, method, call.location(), body);
     body = surround(annotations, Action.TRANSACTION, method, call.location(), body);
     if (interpreter.beans.transactional.select(call.receiver().type(), method.name())
         && !annotations.has(Action.TRANSACTION)) {
@@ -60,10 +61,38 @@ record Proxies(Interpreter interpreter) {
       body = () -> trace.inTransaction(List.of(), method.title(), call.location(), inner);
     }
     body = advise(annotations, true, method, body);
-    for (Action action : List.of(Action.LOCKED, Action.ONCE, Action.RETRY, Action.ASYNC)) {
+    for (Action action : List.of(Action.LOCKED, Action.RETRY, Action.ASYNC)) {
       body = surround(annotations, action, method, call.location(), body);
     }
     return body.get();
+  }
+
+  /**
+   * Applies {@code @Idempotent} and {@code @Recurring}, whose attributes decide what can repeat.
+   */
+  private Supplier<Value> deduplicate(
+      Annotations annotations, SourceType.Method method, Location at, Supplier<Value> body) {
+    Annotation by =
+        annotations
+            .find(Action.ONCE)
+            .or(() -> annotations.find(Action.JOB).filter(job -> job.call().has(Trait.RETRIED)))
+            .orElse(null);
+    if (by == null) {
+      return body;
+    }
+    Trace trace = interpreter.trace;
+    boolean job = by.call().action() == Action.JOB;
+    // Other libraries have an annotation of the same name, which keeps its keys in Redis.
+    boolean ofSynod = by.owner().resolve(by.name()).name().matches("\\w+|dev\\.synod\\..*");
+    if (by.value("inTransaction").equals("true")
+        || (ofSynod
+            && !job
+            && (by.attribute("key").isPresent() || !annotations.has(Action.ROUTE)))) {
+      return () -> trace.committingOnce(method.title(), at, body);
+    }
+    Scope.Kind kind =
+        job || by.value("recovery").contains("RUN_AGAIN") ? Scope.Kind.REPEATED : Scope.Kind.ONCE;
+    return () -> trace.within(trace.open(kind, method.title(), at), body);
   }
 
   private Supplier<Value> surround(

@@ -8,6 +8,7 @@ import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Scope;
 import dev.synod.review.application.operation.Target;
+import dev.synod.review.application.project.Service;
 import dev.synod.review.application.syntax.Annotation;
 import dev.synod.review.application.syntax.SourceType;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ record RemoteCalls(Interpreter interpreter) {
             creationOf(call.receiver().terms()));
     List<Trait> traits = new ArrayList<>(row.traits());
     if (Stream.concat(terms.names(), terms.literals()).anyMatch(TIMEOUT.asPredicate())
+        || terms.all(Terms.Intercepted.class).findAny().isPresent()
         || interpreter.trace.timed.contains(target.creation())) {
       traits.add(Trait.TIMED);
     }
@@ -164,14 +166,31 @@ record RemoteCalls(Interpreter interpreter) {
     if (action == Action.CALL && !traits.contains(Trait.REPEATABLE) && isQuery(call, target)) {
       traits.add(Trait.QUERY);
     }
-    Optional<Terms.Key> key = keyIn(terms);
-    if (key.filter(each -> !each.newInRetry()).isPresent()
-        || target.verb().matches("PUT|DELETE")
+    keyIn(terms)
+        .or(() -> interceptedKey(terms, target))
+        .filter(key -> !key.newInRetry())
+        .ifPresent(key ->
+            traits.addAll(
+                List.of(Trait.REPEATABLE, key.newInRedelivery() ? Trait.VARYING : Trait.KEYED)));
+    if (target.verb().matches("PUT|DELETE")
         || (action == Action.CALL
             && purposeOf(call).anyMatch(Vocabulary.REPEATABLE_VERB::begins))) {
       traits.add(Trait.REPEATABLE);
     }
-    return interpreter.trace.resultOf(interpreter.trace.add(action, traits, call, target));
+    // The last method of a fluent request, such as toBodilessEntity, does not say what is sent.
+    boolean fluent =
+        !target.verb().isEmpty()
+            && call.receiver().type().name().matches("(.*\\.)?(Rest|Web)Client\\b.*");
+    Call named =
+        fluent
+            ? new Call(
+                call.receiver(),
+                call.variable(),
+                target.verb().toLowerCase(Locale.ROOT),
+                call.arguments(),
+                call.location())
+            : call;
+    return interpreter.trace.resultOf(interpreter.trace.add(action, traits, named, target));
   }
 
   /**
@@ -218,9 +237,11 @@ record RemoteCalls(Interpreter interpreter) {
 
   /** Adds a header or a parameter to a request, if the name is that of an idempotency key. */
   static Value withKey(String name, Value key, Value request) {
-    if (name.contains("?") || !namesKey(name)) {
-      return request;
-    }
+    return name.contains("?") || !namesKey(name) ? request : asKey(key, request);
+  }
+
+  /** Returns a part of a request that carries an idempotency key. */
+  static Value asKey(Value key, Value request) {
     return request.with(
         new Terms.Key(
             key.terms().all(Terms.NewInEachAttempt.class).findAny().isPresent(),
@@ -242,6 +263,42 @@ record RemoteCalls(Interpreter interpreter) {
                             .all(Terms.NewInEachAttempt.class)
                             .anyMatch(Terms.NewInEachAttempt::unique),
                         false)));
+  }
+
+  /**
+   * Synod's interceptor derives the key from the enclosing task, step or idempotent method, or else
+   * draws one.
+   */
+  private Optional<Terms.Key> interceptedKey(Terms request, Target.Remote target) {
+    Scope scope = interpreter.trace.scope;
+    boolean derived =
+        Stream.of(Scope.Kind.ONCE, Scope.Kind.COMMITS_ONCE, Scope.Kind.REPEATED)
+            .anyMatch(kind -> scope.nearest(kind).isPresent());
+    return request
+        .all(Terms.Intercepted.class)
+        .filter(each -> sendsKey("synod.calls." + each.service(), target))
+        .findAny()
+        .map(any -> new Terms.Key(!derived && scope.isWithin(Scope.Kind.RETRY), !derived));
+  }
+
+  private boolean sendsKey(String service, Target.Remote target) {
+    Service.Properties properties = interpreter.beans.service.properties();
+    String endpoint =
+        properties.sectionsOf(service + ".endpoints").stream()
+            .filter(each ->
+                properties
+                    .first(each + ".route")
+                    .filter(route ->
+                        target.addresses().stream()
+                            .anyMatch(path ->
+                                path.replaceAll("\\{\\w*}", "{}")
+                                    .endsWith(route.replaceAll("^\\w+ +|(?<=\\{)\\w+", ""))))
+                    .isPresent())
+            .findFirst()
+            .orElse(service);
+    return properties
+        .first(endpoint + ".idempotency-key", service + ".idempotency-key")
+        .equals(Optional.of("true"));
   }
 
   private static boolean namesKey(String name) {

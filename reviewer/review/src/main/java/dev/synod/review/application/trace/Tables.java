@@ -32,7 +32,13 @@ public final class Tables {
   private final Map<String, JavaType> entities = new HashMap<>();
   private final Map<String, List<Set<String>>> uniqueKeys = new HashMap<>();
 
+  private final boolean versionsIntercepted;
+
   Tables(Program program, Schema schema) {
+    versionsIntercepted =
+        program.imports().stream()
+            .anyMatch(each ->
+                each.matches("com\\.baomidou\\..*(OptimisticLocker\\w*|plugins\\.inner\\.\\*)"));
     program
         .types()
         .filter(each -> each.annotations().has(Action.ENTITY))
@@ -133,19 +139,46 @@ public final class Tables {
         .orElse(column);
   }
 
-  /** Returns whether an entity has a version. */
+  /** Returns whether an entity has the version of MyBatis-Plus, which throws no exception. */
+  public boolean hasPassiveVersion(String table) {
+    return entityOf(table).stream()
+        .flatMap(entity ->
+            entity.fields().values().stream()
+                .filter(field ->
+                    field
+                        .annotations()
+                        .find("Version")
+                        .filter(version ->
+                            entity.annotations().has("TableName")
+                                || field
+                                    .owner()
+                                    .resolve(version.tree().getAnnotationType().toString())
+                                    .name()
+                                    .startsWith("com.baomidou."))
+                        .isPresent()))
+        .findAny()
+        .isPresent();
+  }
+
+  /** Returns whether MyBatis-Plus adds the version to the condition of an update. */
+  boolean hasVersionCondition(String table) {
+    return versionsIntercepted && hasPassiveVersion(table);
+  }
+
+  /** Returns whether saving a stale entity throws an exception. */
   public boolean hasVersion(String table) {
     return versioned.computeIfAbsent(
         table,
         any ->
-            entityOf(table)
-                .filter(entity ->
-                    fieldWith(entity, "Version").isPresent()
-                        || entity.annotations().has("OptimisticLocking")
-                        || Objects.requireNonNull(entity.source())
-                            .methods()
-                            .anyMatch(method -> method.annotations().has("Version")))
-                .isPresent());
+            !hasPassiveVersion(table)
+                && entityOf(table)
+                    .filter(entity ->
+                        fieldWith(entity, "Version").isPresent()
+                            || entity.annotations().has("OptimisticLocking")
+                            || Objects.requireNonNull(entity.source())
+                                .methods()
+                                .anyMatch(method -> method.annotations().has("Version")))
+                    .isPresent());
   }
 
   /** Returns the superclass of an entity that is outside the source, and so may have a version. */

@@ -2,6 +2,7 @@ package dev.synod.review.application.trace;
 
 import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
+import dev.synod.review.application.syntax.JavaType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -51,6 +52,12 @@ final class Terms {
    * @param value null unless the criterion is an equality
    */
   record Criterion(String column, @Nullable Symbol value) implements Term {}
+
+  /** A task queue or a saga. */
+  record Queue(String name, JavaType payload) implements Term {}
+
+  /** The interceptor for the settings {@code synod.calls.SERVICE}. */
+  record Intercepted(String service) implements Term {}
 
   /** A bean that the source does not define. */
   record Injected(String type) implements Term {}

@@ -180,6 +180,18 @@ final class Trace {
     asserted = Origins.NONE;
   }
 
+  /** Marks the conditional updates whose row count is dropped without a test. */
+  void discard(Value value) {
+    if (hasLocked && value.origins().size() == 1) {
+      Effect source = effects.get(value.origins().iterator().next().effect());
+      if (source.is(Action.UPDATE)
+          && !conditions().contains(source.result())
+          && effects.stream().skip(source.index() + 1L).allMatch(each -> each.is(Action.COMMIT))) {
+        effects.set(source.index(), source.with(List.of(Trait.UNCHECKED)));
+      }
+    }
+  }
+
   Value resultOf(Effect effect) {
     return Value.UNKNOWN.from(setOf(new Origin(effect.index(), "")));
   }
@@ -220,7 +232,10 @@ final class Trace {
     return switch (by.action()) {
       case TRANSACTION -> inTransaction(settings, name, at, body);
       case RETRY -> within(open(Scope.Kind.RETRY, name, at), body);
-      case ONCE -> within(open(Scope.Kind.ONCE, name, at), body);
+      case ONCE ->
+          by.has(Trait.TRANSACTIONAL) || settings.contains("joining")
+              ? committingOnce(name, at, body)
+              : within(open(Scope.Kind.ONCE, name, at), body);
       case LOCKED -> underLock(by.traits(), name, at, call.argument(0).symbol(), body);
       case ASYNC ->
           within(
@@ -235,6 +250,12 @@ final class Trace {
               });
       default -> body.get();
     };
+  }
+
+  /** Evaluates code in a transaction that also stores its idempotency key or completes its task. */
+  Value committingOnce(String name, Location at, Supplier<Value> body) {
+    return inTransaction(
+        List.of(), name, at, () -> within(open(Scope.Kind.COMMITS_ONCE, scope.name(), at), body));
   }
 
   <T> T underLock(List<Trait> traits, String name, Location at, Symbol key, Supplier<T> body) {

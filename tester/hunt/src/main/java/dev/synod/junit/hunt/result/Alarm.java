@@ -1,6 +1,8 @@
 package dev.synod.junit.hunt.result;
 
 import dev.synod.core.api.Internal;
+import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.FaultKind;
 import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +72,24 @@ public record Alarm(
    *
    * @param story what the requests did
    */
-  public record Anomaly(String title, String story, String fix) implements Serializable {}
+  public record Anomaly(Advice advice, String story) implements Serializable {
+
+    /** Supports the programs of earlier releases. The catalog has the fix. */
+    @Deprecated
+    public Anomaly(String title, String story, String fix) {
+      this(Advice.of(FaultKind.titled(title)), story);
+    }
+
+    /** Returns the title of the fault's kind. */
+    public String title() {
+      return advice.kind().title();
+    }
+
+    /** Returns the instructions of the preferred repairs. */
+    public String fix() {
+      return advice.fix();
+    }
+  }
 
   /** The test that fails in the same way, or why there is none. */
   public sealed interface Test extends Serializable {}

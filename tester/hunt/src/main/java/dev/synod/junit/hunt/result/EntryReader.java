@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.result;
 
 import dev.synod.core.api.Internal;
+import dev.synod.core.fault.Advice;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
@@ -22,7 +23,11 @@ public final class EntryReader {
 
   private static final ObjectInputFilter ONLY_ENTRIES =
       ObjectInputFilter.Config.createFilter(
-          "maxdepth=20;" + Entry.class.getPackageName() + ".*;java.lang.*;java.util.*;!*");
+          "maxdepth=20;"
+              + Advice.class.getPackageName()
+              + ".*;"
+              + Entry.class.getPackageName()
+              + ".*;java.lang.*;java.util.*;!*");
 
   private final Path directory;
   private final Map<Path, Long> positions = new HashMap<>();

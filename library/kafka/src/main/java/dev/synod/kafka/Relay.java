@@ -1,5 +1,6 @@
 package dev.synod.kafka;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.TaskHandler;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -63,6 +65,16 @@ final class Relay implements TaskHandler<ProducerRecord<byte[], byte[]>> {
 
   @Override
   public void handle(ProducerRecord<byte[], byte[]> record, Task task) {
+    Optional<Predicate<Object>> simulated =
+        Optional.ofNullable(SimulationHook.current()).flatMap(SimulationHook.ProcessHost::broker);
+    if (simulated.isEmpty()) {
+      send(record, task);
+    } else if (!simulated.get().test(record)) {
+      throw new TaskPostponedException(Duration.ofNanos(MIN_DELAY_NANOS));
+    }
+  }
+
+  private void send(ProducerRecord<byte[], byte[]> record, Task task) {
     long began = System.nanoTime();
     try {
       while (!isStopping()) {

@@ -9,6 +9,7 @@ import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.patterns.RunHost;
 import dev.synod.junit.patterns.RunStore;
 import dev.synod.junit.patterns.RunTaskStore;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
@@ -171,6 +172,18 @@ public final class SimulatedRun {
    */
   public void join() throws InterruptedException {
     threads.join();
+  }
+
+  /**
+   * Waits as {@link #join} does, and then lets virtual time pass until Synod's workers have
+   * attempted the tasks and sagas that the run has started. Unlike in {@link #settle}, faults
+   * continue, and so reach handlers and saga steps.
+   *
+   * @param limit the method does not wait for work that is due later than this
+   */
+  public void joinTasks(Duration limit) throws InterruptedException {
+    join();
+    LibraryCalls.of(threads).awaitWork(limit, this::sleep);
   }
 
   /**

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class AsyncCalls {
 
   private final Calls calls;
-  private final Deadlines deadlines;
+  private final Policy policy;
 
-  AsyncCalls(Calls calls, Deadlines deadlines) {
+  AsyncCalls(Calls calls, Policy policy) {
     this.calls = calls;
-    this.deadlines = deadlines;
+    this.policy = policy;
   }
 
   /**
@@ -60,12 +60,12 @@ public final class AsyncCalls {
 
   private <T extends @Nullable Object> CompletableFuture<T> start(Attempt<T, Exception> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    long now = deadlines.host().nanoTime();
+    long now = deadlines().host().nanoTime();
     UnitOfWork unit = UnitOfWork.current();
-    long left = unit.limitCall(deadlines.caller().due(now) - now);
+    long left = unit.limitCall(deadlines().caller().due(now) - now);
     Scope pending = unit.calls().map(CallRecord::recordPending).orElse(Scope.NONE);
     Host.Task task =
-        deadlines
+        deadlines()
             .host()
             .start(
                 "call",
@@ -75,7 +75,7 @@ public final class AsyncCalls {
                     Scope entered = unit.enter();
                     try (pending;
                         entered) {
-                      answer = deadlines.within(now, left, call);
+                      answer = deadlines().within(now, left, call);
                     }
                     result.complete(answer);
                   } catch (Throwable failure) { // the future gets errors too
@@ -84,7 +84,7 @@ public final class AsyncCalls {
                 });
     CompletionStage<T> outcome = result;
     outcome.whenComplete((answer, failure) -> {
-      if (!deadlines.host().current().equals(task)) {
+      if (!deadlines().host().current().equals(task)) {
         task.interrupt(); // another thread cancelled or completed the future
       }
     });
@@ -92,13 +92,13 @@ public final class AsyncCalls {
   }
 
   private <T extends @Nullable Object> T await(CompletionStage<T> stage) throws Exception {
-    Host.Signal done = deadlines.host().signal();
+    Host.Signal done = deadlines().host().signal();
     CompletableFuture<T> future = stage.toCompletableFuture();
     CompletionStage<T> same = future; // not the stage: it may complete before its future
     same.whenComplete((answer, failure) -> done.raise());
     try {
       while (!future.isDone()) {
-        done.awaitUntil(deadlines.host().nanoTime() + Deadlines.FAR_NANOS);
+        done.awaitUntil(deadlines().host().nanoTime() + Deadlines.FAR_NANOS);
       }
     } catch (InterruptedException nobodyWaits) {
       future.cancel(true);
@@ -109,5 +109,9 @@ public final class AsyncCalls {
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof Exception cause ? cause : failed;
     }
+  }
+
+  private Deadlines deadlines() {
+    return policy.ofProcess().deadlines();
   }
 }

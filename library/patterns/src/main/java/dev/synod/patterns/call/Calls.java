@@ -119,7 +119,7 @@ public final class Calls {
   @Internal
   public <T extends @Nullable Object, X extends Exception> T withKey(
       String key, String target, boolean retries, Attempt<T, X> attempt) throws X {
-    KeyedCall keyed = new KeyedCall(policy, keys, key, target);
+    KeyedCall keyed = new KeyedCall(policy.ofProcess(), keys, key, target);
     Attempt<T, X> transmission = () -> keyed.transmit(attempt);
     return keyed.run(() -> call(apart(transmission), retries ? maxAttempts : 1, false));
   }
@@ -143,7 +143,7 @@ public final class Calls {
    * java.util.concurrent.CompletionStage}.
    */
   public AsyncCalls async() {
-    return new AsyncCalls(this, policy.deadlines());
+    return new AsyncCalls(this, policy);
   }
 
   RecentCalls recentCalls() {
@@ -153,25 +153,26 @@ public final class Calls {
   /** Adds hedging to an attempt, if the settings enable it. */
   private <T extends @Nullable Object, X extends Exception> Attempt<T, X> hedged(
       Attempt<T, X> attempt) {
-    return hedge == null ? apart(attempt) : () -> hedge.run(policy, attempt);
+    return hedge == null ? apart(attempt) : () -> hedge.run(policy.ofProcess(), attempt);
   }
 
   /** Moves an attempt to its own thread, if the settings enable it. */
   private <T extends @Nullable Object, X extends Exception> Attempt<T, X> apart(
       Attempt<T, X> attempt) {
-    return inOwnThreads ? () -> Race.alone(policy, attempt) : attempt;
+    return inOwnThreads ? () -> Race.alone(policy.ofProcess(), attempt) : attempt;
   }
 
   private <T extends @Nullable Object, X extends Exception> T call(
       Attempt<T, X> attempt, int mostAttempts, boolean idempotent) throws X {
-    Deadlines deadlines = policy.deadlines();
+    Policy own = policy.ofProcess();
+    Deadlines deadlines = own.deadlines();
     Caller caller = deadlines.caller();
     AttemptFrame frame = caller.enter();
-    if (!plain || UnitOfWork.tracksLoops() || policy.recentCalls().isThrottling()) {
+    if (!plain || UnitOfWork.tracksLoops() || own.recentCalls().isThrottling()) {
       return inLoop(caller, frame, mostAttempts, attempt, idempotent);
     }
     UnitOfWork.NONE.recordSent(idempotent);
-    frame.count(policy.recentCalls());
+    frame.count(own.recentCalls());
     frame.begin(deadlines.reading(), firstTimeoutNanos);
     T answer;
     try {
@@ -179,7 +180,7 @@ public final class Calls {
     } catch (Throwable failure) { // an error has to leave the frame, too
       return afterFirst(caller, frame, mostAttempts, attempt, failure);
     }
-    policy.end(caller, frame);
+    own.end(caller, frame);
     caller.leave();
     return answer;
   }
@@ -193,7 +194,7 @@ public final class Calls {
       boolean idempotent)
       throws X {
     try {
-      return new RetryLoop(policy, caller, frame, mostAttempts, UnitOfWork.current())
+      return new RetryLoop(policy.ofProcess(), caller, frame, mostAttempts, UnitOfWork.current())
           .run(attempt, idempotent);
     } finally {
       caller.leave();
@@ -206,12 +207,13 @@ public final class Calls {
       throws X {
     try {
       if (failure instanceof Error error) {
-        policy.end(caller, frame);
+        policy.ofProcess().end(caller, frame);
         throw error;
       }
       @SuppressWarnings("unchecked") // attempts throw only X or unchecked exceptions
       X exception = (X) failure;
-      RetryLoop loop = new RetryLoop(policy, caller, frame, mostAttempts, UnitOfWork.NONE);
+      RetryLoop loop =
+          new RetryLoop(policy.ofProcess(), caller, frame, mostAttempts, UnitOfWork.NONE);
       if (loop.shouldRetryAfterFirst(exception)) {
         return loop.repeat(attempt);
       }

@@ -181,6 +181,10 @@ public final class Deadlines {
 
   // ---- for calls
 
+  boolean isSimulated() {
+    return isOfASimulatedTest;
+  }
+
   Host host() {
     return host;
   }
@@ -260,8 +264,8 @@ public final class Deadlines {
     if (simulated != null && !isOfASimulatedTest) {
       // The watchdog and the sampled time are real, so no simulated deadline would ever expire.
       throw simulated.uncontrolled(
-          "a Calls object that was built outside the simulation measures real time;"
-              + " build it inside the run");
+          "a Deadlines object that was obtained outside the simulation measures real time;"
+              + " call Deadlines.ofJvm() at each use");
     }
     callers.set(caller);
     arrivals.updateAndGet(before -> {

@@ -1,7 +1,9 @@
 package dev.synod.patterns.call;
 
 import dev.synod.patterns.call.CallEvent.Kind;
+import dev.synod.patterns.host.SimulationHook;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,32 @@ record Policy(
     @Nullable Admission admission,
     OverrunWarning overrun,
     List<Consumer<? super CallEvent>> observers) {
+
+  /** Returns the policy on the calling thread's clock, which differs only in a simulated test. */
+  Policy ofProcess() {
+    SimulationHook.ProcessHost simulated = SimulationHook.current();
+    return simulated == null || deadlines.isSimulated()
+        ? this
+        : simulated.counterpart(this, Policy.class, () -> in(simulated));
+  }
+
+  private Policy in(SimulationHook.ProcessHost process) {
+    Deadlines own = Deadlines.ofJvm();
+    own.expect(Math.min(timeoutNanos, deadlineNanos));
+    AtomicLong random = new AtomicLong(process.randomLong());
+    return new Policy(
+        service,
+        own,
+        timeoutNanos,
+        deadlineNanos,
+        new Backoff(backoff.jitter(), backoff.firstNanos(), backoff.mostNanos(), random),
+        passing,
+        retried,
+        process.counterpart(recentCalls, RecentCalls.class, () -> recentCalls.on(own::reading)),
+        admission,
+        new OverrunWarning(),
+        observers);
+  }
 
   /** Whether a call needs neither admission nor events. */
   boolean isPlain() {

@@ -108,6 +108,11 @@ final class RecentCalls {
             new Span(clock.getAsLong() + SPAN_NANOS, new DecayedCounts(0, 0, 0, 0)));
   }
 
+  /** Returns empty counts with the same settings and another clock. */
+  RecentCalls on(LongSupplier other) {
+    return new RecentCalls(other, share, tolerance);
+  }
+
   private Span span() {
     long now = clock.getAsLong();
     Span span = current.get();

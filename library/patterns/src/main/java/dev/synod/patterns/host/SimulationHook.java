@@ -2,8 +2,14 @@ package dev.synod.patterns.host;
 
 import dev.synod.patterns.api.Internal;
 import java.text.MessageFormat;
+import java.util.IdentityHashMap;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.ResourceBundle;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +47,74 @@ public final class SimulationHook {
 
     /** Ends the test with an error, and returns an exception for the caller to throw. */
     RuntimeException uncontrolled(String problem);
+
+    /** Takes note of a step of the calling thread. */
+    @Internal
+    default void took(LibraryStep step) {}
+
+    /** Waits for a worker's next poll; see {@link SimulationHook#awaitPoll}. */
+    @Internal
+    default void awaitPoll(Signal signal, long pollAt, OptionalLong dueAt)
+        throws InterruptedException {
+      signal.awaitUntil(pollAt);
+    }
+
+    /** Returns the simulated broker, which takes a Kafka record and says if it was acknowledged. */
+    @Internal
+    default Optional<Predicate<Object>> broker() {
+      return Optional.empty();
+    }
+
+    /** Returns this process's counterpart of an object that holds readings of the real clock. */
+    @Internal
+    default <T> T counterpart(T original, Class<T> type, Supplier<T> create) {
+      IdentityHashMap<Object, Object> known =
+          singleton(Counterparts.class, Counterparts::new).byOriginal;
+      if (!known.containsKey(original)) {
+        known.putIfAbsent(original, create.get());
+      }
+      return type.cast(Objects.requireNonNull(known.get(original)));
+    }
   }
 
   private static volatile @Nullable Supplier<@Nullable ProcessHost> hosts;
 
+  private static volatile @Nullable Consumer<LibraryStep> recorder;
+
+  private static final class Counterparts {
+    final IdentityHashMap<Object, Object> byOriginal = new IdentityHashMap<>();
+  }
+
   private SimulationHook() {}
+
+  /** Sets the listener for the steps of real threads. */
+  @Internal
+  public static void recordSteps(Consumer<LibraryStep> listener) {
+    recorder = listener;
+  }
+
+  static @Nullable Consumer<LibraryStep> stepListener() {
+    ProcessHost simulated = current();
+    return simulated == null ? recorder : simulated::took;
+  }
+
+  /**
+   * Waits for a signal or a worker's next poll. A simulation leaves out polls that would find
+   * nothing.
+   *
+   * @param dueAt the instant, not before the poll, until which the worker has nothing to do unless
+   *     the store is written; empty if the worker cannot tell
+   */
+  @Internal
+  public static void awaitPoll(Host.Signal signal, long pollAt, OptionalLong dueAt)
+      throws InterruptedException {
+    ProcessHost simulated = current();
+    if (simulated == null) {
+      signal.awaitUntil(pollAt);
+    } else {
+      simulated.awaitPoll(signal, pollAt, dueAt);
+    }
+  }
 
   /** Installs the source of the calling thread's host, which returns null in real threads. */
   public static void install(Supplier<@Nullable ProcessHost> source) {

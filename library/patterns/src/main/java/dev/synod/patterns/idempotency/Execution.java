@@ -1,6 +1,7 @@
 package dev.synod.patterns.idempotency;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
 import dev.synod.patterns.idempotency.RequestRecord.Rerun;
 import dev.synod.patterns.lease.ChangeSignal;
@@ -120,6 +121,7 @@ final class Execution<T> {
   /** The client may have lost the first response, and with it the position of its write. */
   private void recordReplay(String name) {
     ForeignWrites.report();
+    LibraryStep.Kind.REPLAYS_KEY.report(name, key.value());
     leases.observer().happened(new Event.Replayed(name));
   }
 
@@ -138,11 +140,15 @@ final class Execution<T> {
         }
       }
       case Outcome.ResultNotKept<T> known -> recordReplay(name);
-      case Outcome.InProgress<T> busy -> leases.observer().happened(new Event.Conflicted(name));
+      case Outcome.InProgress<T> busy -> {
+        LibraryStep.Kind.FINDS_KEY_IN_USE.report(name, key.value());
+        leases.observer().happened(new Event.Conflicted(name));
+      }
       case Outcome.Mismatched<T> other ->
           leases.observer().happened(new Event.FingerprintMismatched(name));
       case Outcome.Retry<T> free -> {}
-      case Outcome.Unresolved<T> open -> {}
+      case Outcome.Unresolved<T> open ->
+          LibraryStep.Kind.FINDS_KEY_UNRESOLVED.report(name, key.value());
       case Outcome.Unavailable<T> unavailable -> {}
     }
     return outcome;
@@ -160,6 +166,10 @@ final class Execution<T> {
       switch (claimed(claim(guard))) {
         case ClaimResult.Granted(Lease lease) -> {
           checkInterrupt(lease);
+          LibraryStep.Kind.CLAIMS_KEY.report(
+              scope.operation(),
+              key.value(),
+              idempotency.isJoined() ? Duration.ZERO : options.lease());
           return run(action, lease);
         }
         case ClaimResult.Unknown(String why) -> {

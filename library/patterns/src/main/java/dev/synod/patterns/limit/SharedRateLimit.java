@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.Entry;
@@ -46,6 +47,8 @@ public final class SharedRateLimit {
   private final String key;
   private final StoreClock clock;
   private final Rate rate;
+  private final String name;
+  private final boolean isSimulated = SimulationHook.current() != null;
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicInteger waiting = new AtomicInteger();
 
@@ -114,6 +117,7 @@ public final class SharedRateLimit {
     this.host = host;
     this.key = PREFIX + name;
     this.rate = rate;
+    this.name = name;
     this.clock = new StoreClock(store, host, key + "/clock");
     store.capabilities().limits().checkKey(key + "/clock");
     long now = host.nanoTime();
@@ -143,6 +147,23 @@ public final class SharedRateLimit {
     if (wait.isNegative()) {
       throw new IllegalArgumentException("wait must not be negative, but was " + wait);
     }
+    boolean granted = ofProcess().take(wait);
+    (granted ? LibraryStep.Kind.TAKES_PERMIT : LibraryStep.Kind.MISSES_PERMIT).report(name, "");
+    return granted;
+  }
+
+  /**
+   * Returns the limit whose batch is timed by the calling thread's clock, which may be simulated.
+   */
+  private SharedRateLimit ofProcess() {
+    SimulationHook.ProcessHost simulated = SimulationHook.current();
+    return simulated == null || isSimulated
+        ? this
+        : simulated.counterpart(
+            this, SharedRateLimit.class, () -> new SharedRateLimit(store, simulated, name, rate));
+  }
+
+  private boolean take(Duration wait) throws InterruptedException {
     long now = host.nanoTime();
     Duration most = UnitOfWork.current().limitWait(wait);
     long deadline = now + Math.min(LONGEST_WAIT_NANOS, NANOSECONDS.convert(most));

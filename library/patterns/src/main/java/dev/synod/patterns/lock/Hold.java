@@ -1,5 +1,6 @@
 package dev.synod.patterns.lock;
 
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.lease.Lease;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.Event;
@@ -38,6 +39,7 @@ final class Hold {
     this.release = release;
     this.acquiredNanos = leases.host().nanoTime();
     this.onRelease = onRelease;
+    LibraryStep.Kind.LOCKS.report(resource, "", lease.claim().lease());
   }
 
   Leases leases() {
@@ -85,6 +87,7 @@ final class Hold {
     }
     boolean wasValid = lease.isValid();
     boolean free = release.test(lease);
+    LibraryStep.Kind.UNLOCKS.report(resource, "");
     if (wasValid) {
       long heldNanos = leases.host().nanoTime() - acquiredNanos;
       leases.observer().happened(new Event.LockReleased(resource, token, heldNanos));

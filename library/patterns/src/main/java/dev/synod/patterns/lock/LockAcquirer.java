@@ -1,6 +1,7 @@
 package dev.synod.patterns.lock;
 
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.lease.Lease;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.Attempt.Outcome;
@@ -104,6 +105,9 @@ final class LockAcquirer {
               : waiting(request, leases.deadlineIn(most), attempt);
       Optional<LockHandle> handle = granted.map(given -> handle(request, given));
       long waited = leases.host().nanoTime() - start;
+      if (granted.isEmpty()) {
+        LibraryStep.Kind.MISSES_LOCK.report(resource, "");
+      }
       leases
           .observer()
           .happened(

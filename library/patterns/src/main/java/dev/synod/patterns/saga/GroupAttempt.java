@@ -3,6 +3,7 @@ package dev.synod.patterns.saga;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.work.Deadline;
@@ -79,11 +80,12 @@ final class GroupAttempt<T> {
             unit) {
           T data = decode(input);
           if (start.phase().isForward()) {
-            data = Objects.requireNonNull(step.action().run(data, key), "the action returned null");
+            data = step.run(saga.name(), data, key);
           } else {
-            step.undo(data, key);
+            step.undo(saga.name(), data, key);
           }
           requests.requireNotStopped();
+          LibraryStep.Kind.RETURNS.report(saga.name(), step.name());
           result = data;
         }
       } catch (Throwable failure) { // Errors count too: the step may have had its effect.

@@ -1,5 +1,6 @@
 package dev.synod.patterns.saga;
 
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.TransactionEvent;
 
@@ -33,6 +34,9 @@ final class SagaEvents {
 
   /** The saga has finished or was parked. */
   void ended(Progress last) {
+    if (!last.phase().isOver()) {
+      LibraryStep.Kind.PARKS_SAGA.report(saga, last.step());
+    }
     long nanos = leases.host().nanoTime() - began;
     leases
         .observer()

@@ -1,6 +1,7 @@
 package dev.synod.patterns.saga;
 
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.observation.TransactionEvent;
@@ -14,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -219,7 +221,7 @@ public final class SagaRecovery implements AutoCloseable {
         }
         hanging.clear();
         sagas.stuck.reportSlow();
-        wake.awaitUntil(next);
+        SimulationHook.awaitPoll(wake, next, OptionalLong.empty());
       }
     } catch (InterruptedException ended) {
       // Only a shutdown of the process interrupts this thread.

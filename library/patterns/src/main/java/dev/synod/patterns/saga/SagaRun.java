@@ -3,6 +3,7 @@ package dev.synod.patterns.saga;
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.lease.Claim;
 import dev.synod.patterns.lease.Keeper;
 import dev.synod.patterns.lease.Lease;
@@ -192,10 +193,12 @@ final class SagaRun<T> {
    */
   Host.Task start() {
     runner.running.incrementAndGet();
+    LibraryStep.Kind.CONTINUES_SAGA.report(saga.name(), "");
     try {
       return runner.stuck.startThread("saga " + entry.key(), this::runAlone);
     } catch (RuntimeException | Error noThread) {
       runner.running.decrementAndGet();
+      LibraryStep.Kind.LEAVES_SAGA.report(saga.name(), "");
       keeper.stop();
       throw noThread;
     }
@@ -204,6 +207,7 @@ final class SagaRun<T> {
   /** Runs the saga in the calling thread, which is a background thread. */
   void resume() {
     runner.running.incrementAndGet();
+    LibraryStep.Kind.CONTINUES_SAGA.report(saga.name(), "");
     runAlone();
   }
 
@@ -222,6 +226,7 @@ final class SagaRun<T> {
       }
     } finally {
       runner.running.decrementAndGet();
+      LibraryStep.Kind.LEAVES_SAGA.report(saga.name(), "");
       context.close();
     }
   }
@@ -301,10 +306,10 @@ final class SagaRun<T> {
     try (unit) {
       call.begin();
       if (progress.phase() == Phase.FORWARD) {
-        result = Objects.requireNonNull(step.action().run(data, key), "the action returned null");
+        result = step.run(saga.name(), data, key);
         next = succeeded(result);
       } else {
-        step.undo(data, key);
+        step.undo(saga.name(), data, key);
         next = progress.advanced();
       }
       requests.requireNotStopped();

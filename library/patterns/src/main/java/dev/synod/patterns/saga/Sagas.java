@@ -322,6 +322,15 @@ public final class Sagas<T> {
     return definitions.newest().name();
   }
 
+  /** Returns the names of the steps whose actions this process runs. */
+  @Internal
+  public List<String> actionNames() {
+    return definitions.newest().steps().stream()
+        .filter(step -> !producer && !(step instanceof Step.Pause))
+        .flatMap(step -> step.names().stream())
+        .toList();
+  }
+
   /**
    * Looks up the outcome of a saga, in one round trip if the saga has begun. A producer needs a
    * second one to learn whether a waiting saga is {@linkplain StrandedSagas stranded}.

@@ -1,7 +1,9 @@
 package dev.synod.patterns.saga;
 
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.saga.Saga.Kind;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One position in the definition of a saga. */
@@ -36,8 +38,14 @@ sealed interface Step<T> {
       String name, Kind kind, StepAction<T> action, @Nullable Compensation<T> compensation)
       implements Step<T> {
 
-    void undo(T data, StepKey key) throws Exception {
+    T run(String saga, T data, StepKey key) throws Exception {
+      LibraryStep.Kind.RUNS_STEP.report(saga, name);
+      return Objects.requireNonNull(action.run(data, key), "the action returned null");
+    }
+
+    void undo(String saga, T data, StepKey key) throws Exception {
       if (compensation != null) {
+        LibraryStep.Kind.UNDOES_STEP.report(saga, name);
         compensation.undo(data, key);
       }
     }

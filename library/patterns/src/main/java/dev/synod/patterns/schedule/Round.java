@@ -40,7 +40,18 @@ final class Round {
    * @param failures what went wrong with single schedules, by name
    */
   record Outcome(
-      Optional<Duration> untilNext, Duration untilRound, Map<String, RuntimeException> failures) {}
+      Optional<Duration> untilNext, Duration untilRound, Map<String, RuntimeException> failures) {
+
+    /**
+     * Returns the time from the next round to the next occurrence, if that round is a mere poll.
+     */
+    Duration idleTime() {
+      Duration most = Duration.ofDays(1);
+      return untilRound.equals(INTERVAL) && failures.isEmpty()
+          ? untilNext.filter(time -> time.compareTo(most) < 0).orElse(most).minus(INTERVAL)
+          : Duration.ZERO;
+    }
+  }
 
   /**
    * Prepares a round.

@@ -2,12 +2,14 @@ package dev.synod.patterns.schedule;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -116,6 +118,10 @@ final class Scheduler implements TaskQueues.Companion {
     private final Host.Signal signal = host.signal();
     private final AtomicBoolean started = new AtomicBoolean();
     private final Map<String, Long> reportedAt = new TreeMap<>();
+
+    /** How long after the next round this thread has work, unless the table changes. */
+    private long idleNanos;
+
     private volatile boolean stopped;
     private volatile Host.@Nullable Task thread;
 
@@ -135,7 +141,8 @@ final class Scheduler implements TaskQueues.Companion {
     private void work() {
       while (!stopped) {
         try {
-          signal.awaitUntil(roundOrReport());
+          long pollAt = roundOrReport();
+          SimulationHook.awaitPoll(signal, pollAt, OptionalLong.of(pollAt + idleNanos));
         } catch (InterruptedException ignored) {
           // Only the workers' stop ends the schedules.
         }
@@ -144,11 +151,13 @@ final class Scheduler implements TaskQueues.Companion {
 
     /** Returns the time of the next round. */
     private long roundOrReport() {
+      idleNanos = 0;
       try {
         StoredSchedules table = StoredSchedules.read(queues.runtime().store());
         long readAt = host.nanoTime();
         Round.Outcome outcome = round(table);
         outcome.failures().forEach((name, failure) -> report(cannotRun(name), failure));
+        idleNanos = outcome.idleTime().toNanos();
         return readAt + outcome.untilRound().toNanos();
       } catch (RuntimeException | VirtualMachineError | LinkageError failure) {
         if (failure instanceof StoreException store && store.isClosed()) {

@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.idempotency.Failure;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.Observer;
@@ -39,7 +40,9 @@ record Delivery<T>(
   private static final long REREAD_MILLIS_PER_TASK = 10;
 
   /** The application's code. */
-  sealed interface Handler<T> {}
+  sealed interface Handler<T> {
+    Object code();
+  }
 
   record Plain<T>(TaskHandler<T> code) implements Handler<T> {}
 
@@ -119,7 +122,11 @@ record Delivery<T>(
     Observer.Span span = observer.beginTask(queue, id, held.task().attempt());
     Throwable error = null;
     try {
+      LibraryStep.Kind.RUNS_TASK.report(queue, id);
       Optional<Settlement> settlement = call(held, payload, requests);
+      // A transactional handler has completed its task itself.
+      (settlement.isEmpty() ? LibraryStep.Kind.COMPLETES_TASK : LibraryStep.Kind.RETURNS)
+          .report(queue, id);
       if (!held.tryDecide()) {
         return Optional.empty();
       }

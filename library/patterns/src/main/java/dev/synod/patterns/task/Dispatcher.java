@@ -4,6 +4,7 @@ import static dev.synod.patterns.host.Deadlines.earliest;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.observation.TaskEvent;
@@ -16,6 +17,7 @@ import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +145,7 @@ final class Dispatcher {
           }
           followOutlook();
           poll();
-          wake.awaitUntil(held.nextReport(nextWake()));
+          awaitWork();
         } catch (RuntimeException | Error failure) { // The cause may be fixed later.
           if (failure instanceof StoreException store && store.isClosed()) {
             return;
@@ -163,6 +165,12 @@ final class Dispatcher {
         watch.close();
       }
     }
+  }
+
+  private void awaitWork() throws InterruptedException {
+    long pollAt = held.nextReport(nextWake());
+    boolean idle = !stopping && held.isIdle();
+    SimulationHook.awaitPoll(wake, pollAt, OptionalLong.of(idle ? searchAt : pollAt));
   }
 
   private Scope joinPermits() {
@@ -312,6 +320,7 @@ final class Dispatcher {
       if (response.skipped().contains(settlement)) {
         continue;
       }
+      report(settlement, certain && response.lost().contains(settlement.lease()));
       if (certain && response.lost().contains(settlement.lease())) {
         if (settlement instanceof Settlement.Completed) {
           runtime.observer().happened(new TaskEvent.LeaseLost(queue, settlement.lease().id()));
@@ -319,6 +328,17 @@ final class Dispatcher {
       } else if (settlement instanceof Settlement.Dead(var lease, var blocks, var reason)) {
         runtime.observer().happened(new TaskEvent.DeadLettered(queue, lease.id(), blocks, reason));
       }
+    }
+  }
+
+  private void report(Settlement settlement, boolean lost) {
+    String queue = delivery.queue();
+    String id = settlement.lease().id();
+    switch (lost ? new Settlement.Postponed(settlement.lease(), Duration.ZERO) : settlement) {
+      case Settlement.Completed completed -> LibraryStep.Kind.COMPLETES_TASK.report(queue, id);
+      case Settlement.Retry retry -> LibraryStep.Kind.RETRIES_TASK.report(queue, id, retry.delay());
+      case Settlement.Postponed postponed -> LibraryStep.Kind.POSTPONES_TASK.report(queue, id);
+      case Settlement.Dead dead -> LibraryStep.Kind.DEAD_LETTERS_TASK.report(queue, id);
     }
   }
 }

@@ -207,6 +207,14 @@ public final class TaskQueues implements AutoCloseable {
     return manualTime;
   }
 
+  /** Returns the class of each handler in this process, by its queue in ascending order. */
+  @Internal
+  public Map<String, Class<?>> handlerClasses() {
+    Map<String, Class<?>> classes = new TreeMap<>();
+    deliveries().forEach(each -> classes.put(each.queue(), each.handler().code().getClass()));
+    return classes;
+  }
+
   List<Delivery<?>> deliveries() {
     return copyOf(deliveries.values());
   }

@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.DiagnosticContext;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.Lane;
@@ -225,6 +226,11 @@ public final class Tasks<T> {
   private List<Boolean> insert(Connection joined, List<NewTask> tasks) {
     UnitOfWork.current().recordWrite();
     List<Boolean> added = queues.runtime().store().add(joined, tasks, placement.lane());
+    for (int index = 0; index < tasks.size(); index++) {
+      LibraryStep.Kind kind =
+          added.get(index) ? LibraryStep.Kind.ADDS_TASK : LibraryStep.Kind.DROPS_TASK;
+      kind.report(name, tasks.get(index).id(), tasks.get(index).delay());
+    }
     // Sagas cancel their own tasks, and expect to meet those IDs again.
     if (added.contains(false) && !name.startsWith(SagaNames.PREFIX)) {
       boolean committed = autoCommits(joined); // A failed lookup can close the connection.
@@ -275,6 +281,7 @@ public final class Tasks<T> {
     NewTask.checkText("ID", id);
     boolean canceled = inTransaction(joined -> queues.runtime().store().cancel(joined, name, id));
     if (canceled) {
+      LibraryStep.Kind.CANCELS_TASK.report(name, id);
       queues.wakeAfterCommit(name, Duration.ZERO); // The next task of its key may be due.
     }
     return canceled;

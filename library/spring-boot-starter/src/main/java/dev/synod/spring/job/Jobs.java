@@ -2,6 +2,7 @@ package dev.synod.spring.job;
 
 import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.host.JvmHost;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.lease.Claim;
 import dev.synod.patterns.lease.ClaimResult;
 import dev.synod.patterns.lease.Leases;
@@ -64,6 +65,9 @@ final class Jobs {
             && (former.isPresent()
                 ? former.get().whileLocked(LEASE, () -> runLocked(job, work))
                 : runLocked(job, work));
+    if (!ran) {
+      LibraryStep.Kind.SKIPS_JOB.report(job.name(), "");
+    }
     if (!ran && !job.schedules().isEmpty() && !isCalledByScheduler()) {
       LOG.warn(
           "Skipped job '{}': it is already running, or has already run for the current schedule",

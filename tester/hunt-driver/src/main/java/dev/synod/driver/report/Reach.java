@@ -269,6 +269,7 @@ record Reach(
       case ENDPOINT -> "write endpoint";
       case LISTENER -> "listener";
       case JOB -> "job";
+      case HANDLER -> "handler";
       case SERVICE -> "service method";
     };
   }
@@ -386,6 +387,9 @@ record Reach(
     }
 
     Item item(Kind kind, String name) {
+      if (kind == Kind.HANDLER) {
+        return handler(name);
+      }
       List<Entry.Called> own = callsOf(name);
       boolean wrote = own.stream().anyMatch(call -> call.use() == Use.WROTE);
       // Generated values may have missed the write, so they never show that an endpoint only reads.
@@ -409,6 +413,19 @@ record Reach(
           .or(() -> missed ? Optional.of("generated requests changed no row") : Optional.empty())
           .map(reason -> new Item(kind, name, item.state(), reason + ofTests))
           .orElse(item);
+    }
+
+    private Item handler(String name) {
+      boolean ran =
+          result.all(Entry.Notified.class).stream().anyMatch(each -> each.listener().equals(name));
+      return ran
+          ? new Item(Kind.HANDLER, name, State.TRIED, "")
+          : new Item(
+              Kind.HANDLER,
+              name,
+              State.NOT_REPLAYED,
+              "no trial with faults ran it; a call must make it due within 15 minutes, in a context"
+                  + " with workers");
     }
 
     /** The trials of an operation also run the listeners of the events that it publishes. */

@@ -42,7 +42,12 @@ final class Explorer {
   /** What has become of one arrangement. */
   private sealed interface Attempt {}
 
-  private record Made(long runs, List<String> caveats, List<Alarm> alarms, boolean usedProcess)
+  private record Made(
+      long runs,
+      List<String> caveats,
+      List<Alarm> alarms,
+      boolean usedProcess,
+      Set<String> handlers)
       implements Attempt {}
 
   /** Another arrangement may do better. */
@@ -136,6 +141,9 @@ final class Explorer {
     }
     List<String> caveats = made.caveats().stream().map(campaign.redaction()::text).toList();
     campaign.add(new Entry.Tried(candidate.trial(), made.runs(), caveats, made.alarms()));
+    made.handlers()
+        .forEach(
+            handler -> campaign.addOnce(new Entry.Notified(handler, script.host().call().name())));
     campaign.tried().add(candidate.key());
     // A stale read may have a second cause on two instances, each of which has its own cache.
     boolean settled =
@@ -183,10 +191,18 @@ final class Explorer {
       caveats.addAll(isolation.takeCaveats());
       script.sources().forEach(source -> caveats.addAll(source.partners().caveats()));
       // A lease can be in a table, a cache or another service, so no sign rules one out.
-      if (script.trial().kind() == Trial.Kind.RACE) {
-        caveats.add("a pause in which the lease of a lock expires, because races have no faults");
+      if (script.trial().kind() == Trial.Kind.RACE && !script.expiresLease()) {
+        caveats.add(
+            "a pause in which the lease of a lock expires, except where a request that takes"
+                + " Synod's lock meets itself");
       }
-      return new Made(made.runs(), List.copyOf(caveats), made.alarms(), made.usedProcess());
+      if (!made.handlers().isEmpty()) {
+        caveats.add(
+            "a request that overlaps a task or a saga, and a second fault during a retry or a"
+                + " compensation");
+      }
+      return new Made(
+          made.runs(), List.copyOf(caveats), made.alarms(), made.usedProcess(), made.handlers());
     }
   }
 
@@ -215,7 +231,12 @@ final class Explorer {
         return new Unfit(vacuity.get());
       }
       List<Alarm> doubts = ofDoubts(script, compared.doubts(), alarms);
-      return new Made(performance.runs(), caveats(script, passed), doubts, stage.usedProcess());
+      return new Made(
+          performance.runs(),
+          caveats(script, passed),
+          doubts,
+          stage.usedProcess(),
+          performance.handlers());
     } catch (AssertionError failure) {
       Alarm alarm =
           failure.getCause() instanceof Violation violation
@@ -223,7 +244,8 @@ final class Explorer {
               : alarms.of(failure);
       List<Alarm> all = new ArrayList<>(List.of(alarm));
       all.addAll(ofDoubts(script, EarlierDoubts.of(failure), alarms));
-      return new Made(performance.runs(), List.of(), all, stage.usedProcess());
+      return new Made(
+          performance.runs(), List.of(), all, stage.usedProcess(), performance.handlers());
     }
   }
 

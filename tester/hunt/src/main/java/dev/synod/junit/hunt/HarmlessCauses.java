@@ -18,9 +18,6 @@ final class HarmlessCauses {
   private static final Pattern UNAUTHENTICATED =
       Pattern.compile("status 40[13]|(UsernameNotFound|BadCredentials)Exception");
 
-  /** A restart runs in a thread that is named after the only instance. */
-  private static final String STARTUP_THREAD = "application";
-
   private HarmlessCauses() {}
 
   /** Returns a sentence that makes a finding a question. */
@@ -73,8 +70,12 @@ final class HarmlessCauses {
    * work.
    */
   static boolean sendsAtEachStart(Account account) {
-    return account.lines().stream()
-        .filter(line -> line.thread().equals(STARTUP_THREAD))
+    List<Account.Line> restart =
+        account.lines().stream()
+            .dropWhile(line -> !(line.event() instanceof Event.Restart))
+            .toList();
+    return restart.stream()
+        .filter(line -> line.thread().equals(restart.getFirst().thread()))
         .takeWhile(line -> !(line.event() instanceof Event.Statement))
         .anyMatch(line ->
             line.event() instanceof Event.Call call

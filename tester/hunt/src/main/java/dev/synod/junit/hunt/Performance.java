@@ -3,18 +3,25 @@ package dev.synod.junit.hunt;
 import dev.synod.junit.Request;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.hunt.call.Call;
+import dev.synod.junit.hunt.call.Handlers;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.partner.Partners;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.plan.Step;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.run.LibraryCalls;
+import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Instance;
 import dev.synod.junit.spring.Instances;
+import dev.synod.patterns.schedule.Occurrence;
+import dev.synod.patterns.task.TaskQueues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.springframework.context.ApplicationContext;
 
 /** A script as the body of a simulated test. */
@@ -23,6 +30,7 @@ final class Performance {
   private final Script script;
   private final ApplicationContext context;
   private final List<String> ignored;
+  private final Set<String> handlers = new TreeSet<>();
   private long runs;
 
   Performance(Script script, ApplicationContext context, List<String> ignored) {
@@ -34,6 +42,10 @@ final class Performance {
   void run(SimulatedRun run, Instances instances) throws Exception {
     runs++;
     stubPartners();
+    LibraryCalls library = LibraryCalls.of(Objects.requireNonNull(RunThreads.current()));
+    if (script.expiresLease()) {
+      library.pauseOnlyHolders();
+    }
     Map<String, Request<Reply>> requests = new HashMap<>();
     for (Step step : script.steps()) {
       switch (step) {
@@ -41,6 +53,10 @@ final class Performance {
             requests.put(
                 start.name(), start(instances.get(start.instance()), start.name(), start.call()));
         case Step.Send send -> send.call().send(context);
+        case Step.JoinTasks join -> run.joinTasks(Script.RECOVERY);
+        case Step.Sleep sleep -> run.sleep(sleep.duration());
+        case Step.ExpectDistinctKeys distinct -> library.expectDistinctKeys();
+        case Step.Enqueue enqueue -> enqueue(instances.get(1), enqueue);
         case Step.Settle settle -> run.settle(Step.Settle.DURATION);
         case Step.Await await -> {
           start(instances.get(await.instance()), await.name(), await.call());
@@ -54,7 +70,24 @@ final class Performance {
         }
       }
     }
+    library.exposedSteps().forEach(step -> Handlers.begunBy(step).ifPresent(handlers::add));
     run.assertSerializable(script.comparison(ignored));
+  }
+
+  private void enqueue(Instance instance, Step.Enqueue step) {
+    Occurrence occurrence = new Occurrence(step.queue(), script.host().before().time(), true);
+    instance.request(
+        step.name(),
+        () ->
+            instance
+                .bean(TaskQueues.class)
+                .of(step.queue(), Occurrence.class)
+                .add(occurrence.taskId(), occurrence));
+  }
+
+  /** Returns the task handlers and saga steps that have run while faults were injected. */
+  Set<String> handlers() {
+    return handlers;
   }
 
   /** Makes calls one after the other, and returns the reply to the last. */

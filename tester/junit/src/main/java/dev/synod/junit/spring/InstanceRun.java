@@ -77,7 +77,7 @@ final class InstanceRun {
     node.onUnwound(run::undoUnwinding);
     node.onRestart(run::restart);
     instance.jobs().begin(threads, run, job -> instance.startup().repeats(job, run.skipped));
-    instance.starter().beginRun();
+    instance.starter().beginRun(threads);
     threads.resources().whileTimePasses(end -> run.timePasses());
     instance.application().hooks().forEach(hook -> hook.attach(node, instance.context()));
     crew.begin(threads);

@@ -178,9 +178,14 @@ final class SeedMemory {
         .anyMatch(SeedMemory::isOfApplication);
   }
 
-  /** Hibernate's ranges of IDs decide only which IDs new rows get. */
+  /**
+   * Hibernate's ranges of IDs decide only which IDs new rows get, and Synod's libraries coordinate
+   * through their store.
+   */
   private static boolean isOfApplication(String field) {
-    return !field.startsWith("org.hibernate.id.");
+    return Stream.of(
+            "org.hibernate.id.", "dev.synod.patterns.", "dev.synod.spring.", "dev.synod.stores.")
+        .noneMatch(field::startsWith);
   }
 
   void restore() {

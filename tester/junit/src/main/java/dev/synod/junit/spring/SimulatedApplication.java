@@ -131,6 +131,11 @@ public final class SimulatedApplication {
     }
   }
 
+  /** Returns the task queues whose workers run in a trial. */
+  public List<String> workedQueues() {
+    return hunt.first().starter().workedQueues();
+  }
+
   boolean isStaged() {
     return staged;
   }

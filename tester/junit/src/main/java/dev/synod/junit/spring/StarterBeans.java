@@ -1,11 +1,14 @@
 package dev.synod.junit.spring;
 
+import dev.synod.junit.run.LibraryCalls;
+import dev.synod.junit.run.RunThreads;
 import dev.synod.patterns.schedule.RecurringTasks;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -33,6 +36,7 @@ final class StarterBeans {
   private final List<Runnable> stops = new ArrayList<>();
   private final List<RecurringTasks> recurring = new ArrayList<>();
   private final boolean workers;
+  private Optional<TaskQueues> tasks = Optional.empty();
 
   StarterBeans(ConfigurableApplicationContext context) {
     this.context = context;
@@ -60,8 +64,11 @@ final class StarterBeans {
       background.add(queues::start);
       stops.add(() -> stop(queues));
     }
-    if (bean instanceof RecurringTasks tasks) {
-      recurring.add(tasks);
+    if (bean instanceof TaskQueues queues) {
+      tasks = Optional.of(queues);
+    }
+    if (bean instanceof RecurringTasks declared) {
+      recurring.add(declared);
     }
     String type = bean.getClass().getName();
     if (!(bean instanceof SmartLifecycle lifecycle) || !type.startsWith(PACKAGE)) {
@@ -83,8 +90,17 @@ final class StarterBeans {
   }
 
   /** A run in which no time passes starts no workers, and must report the schedules too. */
-  void beginRun() {
+  void beginRun(RunThreads threads) {
+    tasks.map(queues -> queues.runtime().store()).ifPresent(LibraryCalls.of(threads)::useTaskStore);
     recurring.forEach(RecurringTasks::noteInSimulation);
+  }
+
+  /** Returns the queues that have a worker. A test may switch workers off, or run tasks by hand. */
+  List<String> workedQueues() {
+    return tasks
+        .filter(queues -> workers && queues.manualTime().isEmpty())
+        .map(TaskQueues::handled)
+        .orElse(List.of());
   }
 
   void startReally() {

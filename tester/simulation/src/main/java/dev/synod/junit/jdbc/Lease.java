@@ -11,6 +11,7 @@ import dev.synod.junit.jdbc.statement.Footprint;
 import dev.synod.junit.jdbc.statement.Footprint.Trait;
 import dev.synod.junit.jdbc.statement.Literals;
 import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
@@ -52,7 +53,12 @@ final class Lease {
 
   boolean autoCommit;
   int isolation;
+
+  /** Whether the latest round trip is part of a call of Synod's libraries. */
+  boolean ofLibrary;
+
   private final RunThreads threads;
+  private final LibraryCalls library;
   private final StatementFaults faults;
   private final int number;
 
@@ -61,6 +67,17 @@ final class Lease {
 
   private long transaction;
   private boolean wrote;
+
+  /**
+   * Whether the transaction has a statement of the application, and one that names Synod's store.
+   */
+  private boolean hasOwnStatement;
+
+  private boolean usedStore;
+
+  /** Whether the latest round trip was a step. */
+  private boolean stepped;
+
   private boolean closed;
 
   @SuppressWarnings("NullAway") // the handler only keeps this reference for later
@@ -68,6 +85,7 @@ final class Lease {
       throws SQLException {
     this.run = run;
     this.threads = run.threads;
+    this.library = LibraryCalls.of(threads);
     this.faults = new StatementFaults(run, session);
     this.pool = pool;
     this.borrowing = borrowing;
@@ -105,9 +123,16 @@ final class Lease {
     }
   }
 
-  private void step(String label) throws SQLException {
+  private void step(String label, boolean inLibraryCall) throws SQLException {
     checkUsable();
-    session.user = threads.step(label).name();
+    if (inLibraryCall) {
+      stepped = library.beforeStatement(label);
+    } else {
+      threads.step(label);
+      stepped = true;
+    }
+    ofLibrary = inLibraryCall;
+    session.user = threads.me().name();
     checkUsable();
   }
 
@@ -123,8 +148,11 @@ final class Lease {
     Transmission sent = new Transmission(this, payload, commitsByItself(sql), transaction);
     transmission = sent;
     try {
-      borrowing.expect(this, sql);
-      step(sql.verb());
+      boolean inLibraryCall = isOfLibrary(sql);
+      if (!inLibraryCall) {
+        borrowing.expect(this, sql);
+      }
+      step(sql.verb(), inLibraryCall);
       send(payload, all, sent);
     } finally {
       transmission = sent.equals(transmission) ? null : transmission;
@@ -133,8 +161,31 @@ final class Lease {
     return payload.result();
   }
 
+  private boolean isOfLibrary(Sql sql) {
+    return library.areSteps()
+        && threads.outside(() ->
+            LibrarySql.isPossible(sql, run.database.footprint(sql).tables())
+                && LibrarySql.isCalling());
+  }
+
+  /** Returns whether the latest round trip is a worker's search for work, which changes nothing. */
+  boolean isPoll(Runner sender) {
+    return ofLibrary && !stepped && library.workers().has(sender);
+  }
+
+  private String describe(Payload payload) {
+    return ofLibrary ? "a call of Synod's store" : payload.text();
+  }
+
   private boolean commitsByItself(Sql sql) {
     return autoCommit && !session.inTransaction && !sql.begins();
+  }
+
+  /**
+   * A library's call can fail at its start, and the application's own threads also at its commit.
+   */
+  private boolean mayFail(boolean commitsWrite) {
+    return stepped || (commitsWrite && threads.me().role() != Runner.Role.BACKGROUND);
   }
 
   private void send(Payload payload, List<Sql> all, Transmission sent) throws SQLException {
@@ -142,16 +193,16 @@ final class Lease {
     boolean calls = all.stream().anyMatch(this::callsRoutine);
     boolean writes = calls || all.stream().anyMatch(Sql::writes);
     boolean commits = commitsByItself(sql);
-    Fault fault = faults.draw(all, writes && commits);
+    Fault fault = mayFail(writes && commits) ? faults.draw(all, writes && commits) : null;
     if (fault == Fault.STATEMENT_FAILURE) {
-      throw fail(fault, () -> "loses its connection before " + payload.text());
+      throw fail(fault, () -> "loses its connection before " + describe(payload));
     }
     if (fault == Fault.DRIVER_EXCEPTION) {
-      throw faults.unchecked("before " + payload.text());
+      throw faults.unchecked("before " + describe(payload));
     }
     begin(commits);
     if (fault == Fault.STATEMENT_TIMEOUT) {
-      throw faults.timeOut(sql, !(payload instanceof Payload.Single), payload.text());
+      throw faults.timeOut(sql, !(payload instanceof Payload.Single), describe(payload));
     }
     all.forEach(one -> note(one, writes, calls));
     sending = sent;
@@ -159,7 +210,7 @@ final class Lease {
       throw DatabaseRun.control(
           threads, () -> run.engine.exception(Engine.Failure.CONNECTION_LOST));
     }
-    for (Sql one : all) {
+    for (Sql one : ofLibrary ? List.<Sql>of() : all) {
       borrowing.afterStatement(this, one);
       IgnoredTimeouts.setBy(one, session.parameters).forEach(threads.scope()::caveat);
     }
@@ -181,6 +232,9 @@ final class Lease {
     }
     if (wrote && !session.inTransaction) {
       run.committed();
+      if (usedStore && !isPoll(threads.me())) {
+        library.workers().wake();
+      }
     }
     if (fault == Fault.DRIVER_EXCEPTION) {
       throw faults.unchecked("after COMMIT");
@@ -199,20 +253,26 @@ final class Lease {
       session.transactionStart = run.now();
       session.inTransaction = !commits;
       wrote = false;
+      hasOwnStatement = false;
+      usedStore = false;
       uncommitted.clear();
     }
   }
 
   private void note(Sql sql, boolean writes, boolean calls) {
     wrote |= writes;
-    if (sql.writes()) {
+    hasOwnStatement |= !ofLibrary;
+    usedStore |= LibrarySql.namesStore(sql);
+    if (sql.writes() && !(ofLibrary && threads.me().role() == Runner.Role.BACKGROUND)) {
       threads.steps().write(threads.me(), sql.text());
     }
     threads.outside(() -> {
       noteFootprint(sql);
       return true;
     });
-    borrowing.beforeStatement(this, sql);
+    if (!ofLibrary) {
+      borrowing.beforeStatement(this, sql);
+    }
     session.changed |= sql.changesSession();
     session.locked |= calls || sql.locksSession();
     if (writes || sql.defines()) {
@@ -222,7 +282,9 @@ final class Lease {
 
   private void noteFootprint(Sql sql) {
     Footprint footprint = run.database.footprint(sql);
-    footprint.ignoredTimeouts().forEach(threads.scope()::caveat);
+    if (!ofLibrary) {
+      footprint.ignoredTimeouts().forEach(threads.scope()::caveat);
+    }
     if (run.h2 != null) {
       run.h2.beforeStatement(transaction, isolation, footprint);
     }
@@ -232,6 +294,9 @@ final class Lease {
   }
 
   void record(Runner sender, Supplier<Event> event) {
+    if (ofLibrary) {
+      return;
+    }
     if (sender.equals(threads.me())) {
       threads.record(event);
     } else {
@@ -269,9 +334,9 @@ final class Lease {
     if (!session.inTransaction) {
       return local(call::call);
     }
-    step(commit ? "commit" : "rollback");
+    step(commit ? "commit" : "rollback", library.areSteps() && ofLibrary && !hasOwnStatement);
     Fault fault =
-        commit && wrote && !session.aborted
+        commit && wrote && !session.aborted && mayFail(true)
             ? threads
                 .faults()
                 .draw(Fault.COMMIT_FAILURE, Fault.COMMIT_RESPONSE_LOSS, Fault.DRIVER_EXCEPTION)
@@ -321,14 +386,17 @@ final class Lease {
 
   /** Sets, releases or rolls back to a savepoint. */
   @Nullable Object savepoint(String text, Worker.Call call) throws SQLException {
-    step("savepoint");
+    step("savepoint", library.areSteps() && threads.outside(LibrarySql::isCalling));
     begin(autoCommit);
     Execution done =
         run.waits.execute(
             session,
             RoundTrip.of(session, call),
             holder -> {},
-            ended -> threads.note(() -> text + (ended.job().failure == null ? "" : " fails")));
+            ended ->
+                record(
+                    threads.me(),
+                    () -> new Event.Note(text + (ended.job().failure == null ? "" : " fails"))));
     session.aborted &= done.job().failure != null;
     return done.job().get();
   }

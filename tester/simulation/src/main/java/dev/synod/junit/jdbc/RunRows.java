@@ -2,6 +2,7 @@ package dev.synod.junit.jdbc;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.outcome.Rows;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.RunThreads;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,14 @@ public final class RunRows {
   public static Rows read(RunThreads threads) {
     List<Rows.Table> tables = new ArrayList<>();
     int number = 0;
+    // The steps of the libraries stand for the rows of their tables.
+    boolean hasSteps = LibraryCalls.of(threads).areSteps();
     for (List<Rows.Table> database :
         DatabaseRun.control(threads, () -> Databases.of(threads).tables())) {
       String prefix = ++number == 1 ? "" : "db" + number;
-      database.forEach(table -> tables.add(prefix.isEmpty() ? table : within(prefix, table)));
+      database.stream()
+          .filter(table -> !(hasSteps && LibrarySql.isTable(table.name())))
+          .forEach(table -> tables.add(prefix.isEmpty() ? table : within(prefix, table)));
     }
     return new Rows(threads.instant(), tables);
   }

@@ -145,9 +145,10 @@ final class Transmission {
     } else {
       // After a lock wait, any thread may be ready.
       overlapped =
-          threads.roster().hasReadyOtherThan(sender)
-              || run.sessions.stream()
-                  .anyMatch(other -> !other.equals(session) && other.mayHoldLocks());
+          !lease.ofLibrary
+              && (threads.roster().hasReadyOtherThan(sender)
+                  || run.sessions.stream()
+                      .anyMatch(other -> !other.equals(session) && other.mayHoldLocks()));
       sendPart(DatabaseRun.control(threads, this::prepare));
     }
   }
@@ -288,7 +289,8 @@ final class Transmission {
   }
 
   private void review(Payload.Part sent, Execution execution) {
-    Polling.of(run.threads).changedIf(() -> hasChangedRows(sent, execution));
+    Polling.of(run.threads)
+        .changedIf(() -> !lease.isPoll(sender) && hasChangedRows(sent, execution));
     run.threads.steps().executed(sender, () -> hasChangedRows(sent, execution));
     for (Sql sql : sent.statements()) {
       if (sql.mentions("delete") || sql.mentions("replace")) {

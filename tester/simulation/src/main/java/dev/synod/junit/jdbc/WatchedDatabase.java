@@ -47,7 +47,12 @@ final class WatchedDatabase {
    *
    * @param touched the tables whose rows may differ afterwards
    */
-  private record Meaning(Optional<ObservedStatement> observed, Set<String> touched) {}
+  private record Meaning(
+      Optional<ObservedStatement> observed, Set<String> touched, boolean mayBeOfLibrary) {
+    Meaning(Optional<ObservedStatement> observed, Set<String> touched) {
+      this(observed, touched, false);
+    }
+  }
 
   /** A connection of the journal's own, which stays open between dumps. */
   private record Side(Source source, Source.Opened opened, Control control) {}
@@ -116,6 +121,9 @@ final class WatchedDatabase {
     if (meaning.touched().contains(SCHEMA)) {
       forgetSchema();
     }
+    if (meaning.mayBeOfLibrary() && LibrarySql.isCalling()) {
+      return;
+    }
     meaning
         .observed()
         .map(known -> new ObservedStatement(known.sql(), known.reads(), known.writes(), parameters))
@@ -164,7 +172,8 @@ final class WatchedDatabase {
     if (sql.isScript() && sql.mentions("create")) {
       touched.add(SCHEMA);
     }
-    return new Meaning(Optional.of(statement), touched);
+    return new Meaning(
+        Optional.of(statement), touched, LibrarySql.isPossible(sql, statement.reads()));
   }
 
   void endTransaction(WatchedConnection connection, boolean closed) {

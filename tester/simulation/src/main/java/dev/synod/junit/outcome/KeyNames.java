@@ -13,7 +13,16 @@ public final class KeyNames {
 
   private static final Pattern OF_PAYLOADS = Pattern.compile("key|request(id|key)");
 
+  private static final Pattern OF_MESSAGES = Pattern.compile("(event|message|msg)?(id|uuid)");
+
   private KeyNames() {}
+
+  /** Returns whether a field of this name identifies its message, as opposed to the subject. */
+  public static boolean identifiesMessage(String name) {
+    return isCertain(name)
+        || isPossible(name)
+        || OF_MESSAGES.matcher(Name.of(name).joined()).matches();
+  }
 
   /** Returns whether the name can mean nothing else. */
   public static boolean isCertain(String name) {

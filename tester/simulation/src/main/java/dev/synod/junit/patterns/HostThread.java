@@ -1,5 +1,6 @@
 package dev.synod.junit.patterns;
 
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
@@ -21,6 +22,7 @@ record HostThread(RunThreads threads, Runner runner) implements Host.Task {
               work.run();
               return true;
             });
+    LibraryCalls.of(threads).addThread(runner);
     return new HostThread(threads, runner);
   }
 

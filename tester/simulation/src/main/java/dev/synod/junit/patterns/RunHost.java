@@ -1,14 +1,18 @@
 package dev.synod.junit.patterns;
 
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.trace.Trace;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.host.Timer;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -153,5 +157,25 @@ public final class RunHost implements SimulationHook.ProcessHost {
   @Override
   public RuntimeException uncontrolled(String problem) {
     return threads.scope().watch().uncontrolled(problem);
+  }
+
+  @Override
+  public void took(LibraryStep step) {
+    LibraryCalls.of(threads).add(step);
+  }
+
+  @Override
+  public void awaitPoll(Signal signal, long pollAt, OptionalLong dueAt)
+      throws InterruptedException {
+    if (signal instanceof RunSignal own && LibraryCalls.of(threads).areSteps()) {
+      own.awaitPoll(pollAt, dueAt);
+    } else {
+      signal.awaitUntil(pollAt);
+    }
+  }
+
+  @Override
+  public Optional<Predicate<Object>> broker() {
+    return LibraryCalls.of(threads).broker();
   }
 }

@@ -1,10 +1,13 @@
 package dev.synod.junit.patterns;
 
+import dev.synod.junit.run.IdleWorkers;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.patterns.host.Host;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** A signal in virtual time. */
 final class RunSignal implements Host.Signal {
@@ -31,5 +34,19 @@ final class RunSignal implements Host.Signal {
     boolean wasRaised = threads.await(waiters, () -> raised, until, () -> "waits for a signal");
     raised = false;
     return wasRaised;
+  }
+
+  /** Waits until a poll is due, and then for as long as the poll would find nothing. */
+  void awaitPoll(long pollAt, OptionalLong dueAt) throws InterruptedException {
+    IdleWorkers workers = LibraryCalls.of(threads).workers();
+    workers.add(threads.me());
+    if (!awaitUntil(pollAt)) {
+      workers.delayPoll(
+          dueAt,
+          (changed, until) ->
+              threads.await(
+                  waiters, () -> raised || changed.getAsBoolean(), until, () -> "waits for work"));
+      raised = false;
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.junit.patterns;
 
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.Node;
 import dev.synod.junit.run.Polling;
 import dev.synod.junit.run.RunThreads;
@@ -60,6 +61,9 @@ final class StoreCalls {
     R result = threads.withoutPreemption(server::get);
     Shown event = shown.apply(result);
     Polling.of(threads).changedIf(() -> event != null && event.changed);
+    if (event != null && event.changed) {
+      LibraryCalls.of(threads).workers().wake();
+    }
     if (event != null && !isRepetition(what, event)) {
       threads.record(() -> new Event.Call(Event.Target.STORE, what, event.changed, event.result));
     }

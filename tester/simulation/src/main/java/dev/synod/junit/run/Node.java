@@ -112,7 +112,7 @@ public final class Node {
     if (!up) {
       incarnation = threads.scheduler.process(name, 0, 0);
       up = true;
-      threads.note(() -> name + " restarts");
+      threads.record(() -> new Event.Restart(name));
       threads.atomically(() -> List.copyOf(whenRestarted).forEach(Runnable::run));
       threads.wake(waiters);
     }

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ public final class RunFaults {
   /** The nodes that the seed has crashed, and will restart. */
   private final Set<Node> restarting = new HashSet<>();
 
+  private @Nullable Consumer<Runner> pauses;
   private boolean stopped;
   private long stalledNanos;
   private boolean expected;
@@ -193,8 +195,19 @@ public final class RunFaults {
     stopped = true;
   }
 
+  /** Replaces the random pauses and the crashes with an action before each step. */
+  void pauseOnlyBy(Consumer<Runner> action) {
+    pauses = action;
+  }
+
   /** May pause the thread or crash its process. */
   void beforeStep(Runner me) {
+    if (pauses != null) {
+      if (allows(Fault.PAUSE)) {
+        pauses.accept(me);
+      }
+      return;
+    }
     if (!expected) {
       if (allows(Fault.PAUSE)) {
         threads
@@ -226,7 +239,7 @@ public final class RunFaults {
 
   /** May make the thread late, as an operating system does. Exact timers would hide races. */
   void atSwitchPoint(Runner me, Supplier<String> where) {
-    if (!stopped && enabled.contains(Fault.PAUSE)) {
+    if (!stopped && enabled.contains(Fault.PAUSE) && pauses == null) {
       int exponent = decider.number(Kind.STALL, me.nextKey(Kind.STALL), STALL_EXPONENTS + 1);
       if (exponent > 0) {
         long nanos = 1_000L << (exponent - 1);

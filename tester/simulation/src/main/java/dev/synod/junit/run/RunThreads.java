@@ -187,6 +187,7 @@ public final class RunThreads {
   public Runner step(String label) {
     Runner me = me();
     atomically(this::enter);
+    me.inLibraryCall = false;
     resources.beforeStep();
     faults.beforeStep(me);
     awaitTurn();

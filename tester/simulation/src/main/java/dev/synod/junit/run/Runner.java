@@ -65,6 +65,12 @@ public final class Runner {
   boolean atStep;
   boolean timedOut;
 
+  /** Whether a statement of Synod's libraries would continue a call, and so be no step. */
+  boolean inLibraryCall;
+
+  /** How many writes to the libraries' stores preceded the start of this thread. */
+  long storeWritesAtStart;
+
   /** The deadline of the latest wait that has timed out, or zero. */
   long dueAt;
 

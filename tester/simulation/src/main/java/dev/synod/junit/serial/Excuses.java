@@ -30,6 +30,8 @@ final class Excuses {
    */
   private static final List<Rule> RULES =
       List.of(
+          Excuses::expiredLease,
+          forWrongData(Excuses::leftByLibrary),
           forWrongData(Excuses::noEffect),
           forWrongData(Excuses::deadLetter),
           forWrongData(Excuses::labels),
@@ -242,5 +244,36 @@ final class Excuses {
     return unordered && found.isViolation() && found.symptom() != Symptom.DEADLOCK
         ? Optional.of(found.as(Symptom.UNORDERED_WORK))
         : Optional.empty();
+  }
+
+  /**
+   * Blames any difference on the lease, if the holder of a lock was paused beyond it. Example: the
+   * holder overwrites the update of its successor. Counterexample: the same update is lost without
+   * a pause.
+   */
+  private Optional<Deviation> expiredLease(Deviation found) {
+    return run.libraryResults().stream()
+        .filter(result -> result.symptom() == Symptom.EXPIRED_LEASE)
+        .findFirst()
+        .map(result -> found.as(result.symptom()));
+  }
+
+  /**
+   * Excuses missing work that a library has recorded as such. Example: a charge is missing, and its
+   * task is a dead letter. Counterexample: the task has charged twice before it became one.
+   */
+  private Optional<Deviation> leftByLibrary() {
+    Candidate nearest = judge.nearest();
+    boolean repeated =
+        new RepeatedWork(run.outcome(), candidates.stream().map(Candidate::outcome).toList())
+            .explains(nearest.differences());
+    return run.libraryResults().stream()
+        .filter(result ->
+            !repeated
+                && (result.needsAttention()
+                    ? !nearest.sample().libraryResults().contains(result)
+                    : run.hasFailures()))
+        .findFirst()
+        .map(result -> nearest.as(result.symptom(), result.subject(), nearest.ofData()));
   }
 }

@@ -46,8 +46,11 @@ final class Judge {
     } else {
       found = Optional.of(violationOfData());
     }
-    return found
-        .map(new Excuses(this, run, candidates)::apply)
+    Optional<Deviation> rated = found.map(new Excuses(this, run, candidates)::apply);
+    return rated
+        .filter(Deviation::isViolation)
+        .or(this::libraryResult)
+        .or(() -> rated)
         .<Verdict>map(Verdict.Deviates::new)
         .orElseGet(Verdict.Serial::new);
   }
@@ -203,5 +206,13 @@ final class Judge {
   /** Returns the order from which the run differs least. */
   Candidate nearest() {
     return candidates.stream().min(Candidate.NEAREST).orElseThrow();
+  }
+
+  /** Names what a library has left to an operator, even if the serial orders leave it too. */
+  private Optional<Deviation> libraryResult() {
+    return run.libraryResults().stream()
+        .filter(LibraryResult::needsAttention)
+        .findFirst()
+        .map(result -> nearest().as(result.symptom(), result.subject(), nearest().ofData()));
   }
 }

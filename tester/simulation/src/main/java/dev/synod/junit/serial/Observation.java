@@ -28,7 +28,8 @@ record Observation(
     boolean hadAsyncWork,
     boolean hadJobs,
     boolean hadUnorderedWork,
-    boolean wasWeaklyIsolated) {
+    boolean wasWeaklyIsolated,
+    List<LibraryResult> libraryResults) {
 
   /** A pause only changes the order and the timing, so it is no failure. */
   boolean hasFailures() {

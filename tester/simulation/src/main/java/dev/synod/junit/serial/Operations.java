@@ -9,6 +9,7 @@ import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Rows;
 import dev.synod.junit.run.ExceptionKind;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.serial.ObservedOperation.Ending;
@@ -40,6 +41,9 @@ public final class Operations {
     /** Does what {@code run.settle} does. */
     void settle(Duration duration) throws InterruptedException;
   }
+
+  /** An observation waits this long for tasks that are running, or are about to be retried. */
+  private static final Duration TASK_GRACE = Duration.ofSeconds(45);
 
   private final boolean records;
   private final @Nullable Turns turns;
@@ -301,6 +305,7 @@ public final class Operations {
     long joined = threads.now();
     int changes = records ? changes() : 0;
     settling.settle(terms.after());
+    LibraryCalls.of(threads).awaitWork(TASK_GRACE, settling::settle);
     threads.note(() -> "compares the outcome with the serial orders");
     if (records) {
       idleFromNanos = changes() == changes ? joined : Long.MAX_VALUE;
@@ -316,7 +321,8 @@ public final class Operations {
               hadAsyncWork,
               threads.steps().backgroundSteps() > 0,
               UnorderedWork.of(threads).wasFound(),
-              threads.steps().wasWeaklyIsolated());
+              threads.steps().wasWeaklyIsolated(),
+              LibraryResult.of(LibraryCalls.of(threads)));
     }
   }
 
@@ -337,7 +343,8 @@ public final class Operations {
         replies.put(operation.name, operation.ending.reply());
       }
     }
-    List<Effect> effects = threads().outside(Effects.of(threads())::all);
+    List<Effect> effects = new ArrayList<>(threads().outside(Effects.of(threads())::all));
+    effects.addAll(LibraryResult.unfinishedTasks(threads()));
     return new Outcome(
         Objects.requireNonNull(before),
         readRows().earlierBy(Math.max(0, threads().now() - idleFromNanos)),

@@ -83,6 +83,31 @@ public enum Symptom {
       Severity.QUESTION,
       "a message is dead-lettered that a serial order processes",
       "This is harmless if an operator processes the dead letters."),
+  DEAD_TASK(
+      Severity.QUESTION,
+      "a task becomes a dead letter",
+      "This is harmless if an operator retries or cancels the task."),
+  PARKED_SAGA(
+      Severity.QUESTION,
+      "a saga is parked, neither complete nor compensated",
+      "This is harmless if an operator resolves the saga."),
+  UNRESOLVED_REQUEST(
+      Severity.QUESTION,
+      "an idempotent request stays unresolved, and its retries are refused",
+      "This is harmless if an operator reconciles the request."),
+  SKIPPED_JOB(
+      Severity.QUESTION,
+      "a job on one instance is interrupted, and its run is not made up",
+      "This is harmless if its next run completes the work and repeats none, which was not"
+          + " checked."),
+  EXPIRED_LEASE(
+      Severity.QUESTION,
+      "the holder of a lock outlasts its lease, and its work overlaps that of the next holder",
+      "This is harmless if no process ever stalls for as long as the lease."),
+  BROAD_KEY(
+      Severity.QUESTION,
+      "a message with an ID of its own is skipped, because an earlier one had its idempotency key",
+      "This is harmless if only one message for each key may take effect."),
   ERROR(
       Severity.NOTE,
       "a request fails only when it overlaps other work, and leaves nothing",

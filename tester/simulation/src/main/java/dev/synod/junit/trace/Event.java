@@ -1,5 +1,6 @@
 package dev.synod.junit.trace;
 
+import dev.synod.core.api.Internal;
 import dev.synod.core.sql.SqlShape;
 import dev.synod.core.sql.Tokens;
 import dev.synod.junit.fault.Fault;
@@ -187,6 +188,15 @@ public sealed interface Event {
     @Override
     public String text() {
       return "receives " + message;
+    }
+  }
+
+  /** A crashed process starts again. The later events of this thread are its startup code. */
+  @Internal
+  record Restart(String process) implements Event {
+    @Override
+    public String text() {
+      return process + " restarts";
     }
   }
 

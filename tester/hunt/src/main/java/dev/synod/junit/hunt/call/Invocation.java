@@ -7,6 +7,7 @@ import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Instance;
 import dev.synod.junit.spring.ThreadContext;
+import dev.synod.patterns.task.TaskQueues;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -117,6 +118,10 @@ public final class Invocation {
     return with(Substitution.NONE).caller;
   }
 
+  ApplicationContext context() {
+    return wiring.context();
+  }
+
   Set<String> replySecrets() {
     return replySecrets;
   }
@@ -150,12 +155,22 @@ public final class Invocation {
     Invocation fresh = unsimulated(() -> copy(context, Substitution.NONE));
     Object bean = context.getBean(target.bean());
     Method method = unsimulated(() -> invocableOn(bean));
+    Optional<RecurringJob> recurring = unsimulated(() -> RecurringJob.of(target, context));
     fresh.caller.bind(context);
     if (publishes) {
       return Events.publish(Objects.requireNonNull(fresh.arguments.getFirst()), context);
     }
     try {
-      Object result = method.invoke(bean, fresh.arguments.toArray());
+      Object result =
+          recurring.isEmpty()
+              ? method.invoke(bean, fresh.arguments.toArray())
+              : recurring
+                  .get()
+                  .invoke(
+                      method,
+                      bean,
+                      fresh.arguments.toArray(),
+                      unsimulated(() -> context.getBean(TaskQueues.class)));
       Object value = result instanceof Future<?> future ? future.get() : result;
       return new Result(unsimulated(() -> Reply.of(value)), null);
     } catch (InvocationTargetException | ExecutionException thrown) {

@@ -4,6 +4,7 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.spring.Instance;
+import dev.synod.junit.spring.SimulatedApplication;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,6 +15,14 @@ public record JobCall(Invocation invocation) implements Call {
   /** Returns whether every instance runs the job, instead of one instance for each occurrence. */
   public boolean runsOnEachInstance() {
     return !BeanMethod.isRecurring(invocation.target().method());
+  }
+
+  /** Returns the queue through which a worker of this context runs the job, if there is one. */
+  public Optional<String> queue() {
+    var context = invocation.context();
+    return RecurringJob.of(invocation.target(), context)
+        .map(RecurringJob::queue)
+        .filter(name -> SimulatedApplication.of(context).workedQueues().contains(name));
   }
 
   @Override

@@ -70,7 +70,7 @@ public record Recorded(
 
   /** Returns a text that is equal for calls of one operation that use their tables alike. */
   public String path() {
-    return call.name() + reads + writes + rows.updates();
+    return call.name() + reads + writes + rows.updates() + String.join(",", partners.queues());
   }
 
   /** Returns this recording with other conditions. */

@@ -5,6 +5,9 @@ import dev.synod.junit.outcome.MethodCall;
 import dev.synod.junit.spring.StandIns;
 import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.Traffic;
+import dev.synod.patterns.host.LibraryStep;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -18,9 +21,11 @@ import org.springframework.context.ApplicationContext;
  *
  * @param exchanges its outgoing HTTP calls, in order
  * @param mockCalls its calls of the mocks that are beans, in order, and then those of mail senders
+ * @param steps its calls of Synod's libraries, and those of the work that it has caused
  */
 @Internal
-public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCalls) {
+public record Partners(
+    List<RecordedExchange> exchanges, List<MethodCall> mockCalls, List<LibraryStep> steps) {
 
   /** The partners of a call that has used no other system. */
   public static final Partners NONE = new Partners(List.of(), List.of());
@@ -29,6 +34,38 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
   public Partners {
     exchanges = List.copyOf(exchanges);
     mockCalls = List.copyOf(mockCalls);
+    steps = List.copyOf(steps);
+  }
+
+  /** Creates the partners of a call that has used none of Synod's libraries. */
+  public Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCalls) {
+    this(exchanges, mockCalls, List.of());
+  }
+
+  /** Returns these partners with the given steps. */
+  public Partners with(List<LibraryStep> taken) {
+    return new Partners(exchanges, mockCalls, taken);
+  }
+
+  /** Returns the queues in which the call has added or canceled a task. */
+  public List<String> queues() {
+    return steps.stream()
+        .filter(each ->
+            each.kind() == LibraryStep.Kind.ADDS_TASK
+                || each.kind() == LibraryStep.Kind.CANCELS_TASK)
+        .map(LibraryStep::subject)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the longest lease that the call has taken in a step of this kind. */
+  public Optional<Duration> longestLease(LibraryStep.Kind kind) {
+    return steps.stream()
+        .filter(each -> each.kind() == kind)
+        .map(LibraryStep::time)
+        .filter(Duration::isPositive)
+        .max(Comparator.naturalOrder());
   }
 
   /** A recording in progress. It covers all real threads, and so includes asynchronous work. */
@@ -69,10 +106,11 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
     Traffic.replay(recorded.stream().flatMap(each -> each.exchanges.stream()).toList());
   }
 
-  /** Returns whether the call has sent a command over HTTP or to a mock. */
+  /** Returns whether the call has sent a command over HTTP, to a mock or as a task. */
   public boolean hasEffects() {
     return exchanges.stream().anyMatch(each -> each.succeeded() && each.route().isCommand())
-        || mockCalls.stream().anyMatch(MethodCall::isCommand);
+        || mockCalls.stream().anyMatch(MethodCall::isCommand)
+        || !queues().isEmpty();
   }
 
   /** Returns what a trial of this call cannot check, because Synod invented a response. */
@@ -89,6 +127,11 @@ public record Partners(List<RecordedExchange> exchanges, List<MethodCall> mockCa
 
   /** Returns why a difference in a trial of this call may be due to the recording. */
   public Optional<Doubt> doubt() {
+    return doubts().stream().findFirst();
+  }
+
+  /** Returns all such reasons, beginning with the strongest. */
+  public List<Doubt> doubts() {
     return StatefulMockHeuristics.in(exchanges, mockCalls);
   }
 }

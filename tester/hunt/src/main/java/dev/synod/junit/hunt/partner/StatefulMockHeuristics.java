@@ -8,7 +8,6 @@ import dev.synod.junit.spring.http.RecordedExchange;
 import dev.synod.junit.spring.http.Route;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -17,8 +16,8 @@ final class StatefulMockHeuristics {
 
   private StatefulMockHeuristics() {}
 
-  /** Returns the strongest sign. */
-  static Optional<Doubt> in(List<RecordedExchange> exchanges, List<MethodCall> mocks) {
+  /** Returns the signs, beginning with the strongest. */
+  static List<Doubt> in(List<RecordedExchange> exchanges, List<MethodCall> mocks) {
     return Stream.of(
             exchanges.stream()
                 .map(RecordedExchange::route)
@@ -36,7 +35,7 @@ final class StatefulMockHeuristics {
             firstOfPairs(mocks, StatefulMockHeuristics::changes)
                 .map(read -> stale("the mock of " + read.name())))
         .flatMap(doubts -> doubts)
-        .findFirst();
+        .toList();
   }
 
   private static <T> Stream<T> firstOfPairs(List<T> calls, BiPredicate<T, T> related) {

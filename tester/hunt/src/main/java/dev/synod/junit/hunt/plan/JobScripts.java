@@ -67,17 +67,15 @@ final class JobScripts {
   }
 
   /**
-   * Two instances that wait briefly after each run share no occurrence. A configured delay may be
-   * brief.
+   * A fixed delay counts from the end of an instance's own run, so two instances share no
+   * occurrence.
    */
   private static boolean polls(JobCall job) {
     Scheduled schedule =
         AnnotatedElementUtils.findMergedAnnotation(
             job.invocation().target().method(), Scheduled.class);
     return schedule != null
-        && (!schedule.fixedDelayString().isEmpty()
-            || (schedule.fixedDelay() >= 0
-                && schedule.timeUnit().toHours(schedule.fixedDelay()) == 0));
+        && (!schedule.fixedDelayString().isEmpty() || schedule.fixedDelay() >= 0);
   }
 
   private static boolean mayTakeBatch(Recorded recorded) {

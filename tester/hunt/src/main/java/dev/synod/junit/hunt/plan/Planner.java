@@ -111,6 +111,13 @@ public final class Planner {
   private void addAlone(Recorded recorded) {
     String path = Traits.path(recorded);
     Call call = recorded.call();
+    RetryKeys.withOtherId(recorded)
+        .ifPresent(other ->
+            offer(
+                "distinct " + path,
+                Priority.REPETITION,
+                Scripts.distinctMessages(recorded, other),
+                true));
     if (call instanceof ListenerCall message) {
       if (message.obstacle().isEmpty()) {
         offer(
@@ -139,11 +146,16 @@ public final class Planner {
       }
     } else if (call.idempotencyKey().filter(key -> key.certain()).isEmpty()) {
       offer("twice " + path, Priority.REPETITION, twice, false);
+      Scripts.expiry(recorded)
+          .ifPresent(
+              each -> offer("expiry " + path, Priority.REPETITION_ON_TWO_INSTANCES, each, false));
     }
     // Whether an event survives a crash depends on its publisher, for which the test stands in.
     if (!Traits.isPublishedEvent(recorded)) {
       Priority priority =
-          recorded.writes().size() > 1 ? Priority.FAULT_BETWEEN_WRITES : Priority.FAULT;
+          recorded.writes().size() + recorded.partners().queues().size() > 1
+              ? Priority.FAULT_BETWEEN_WRITES
+              : Priority.FAULT;
       offer("fault " + path, priority, Scripts.crash(recorded), false);
     }
   }

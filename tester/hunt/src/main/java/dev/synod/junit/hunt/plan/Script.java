@@ -55,6 +55,11 @@ public record Script(
     return steps.getFirst() instanceof Step.Start start && RUNS.contains(start.name());
   }
 
+  /** Returns whether its fault is that the holder of a lock outlasts its lease. */
+  public boolean expiresLease() {
+    return faults.contains(Fault.PAUSE);
+  }
+
   /** Returns the comparison at its end. */
   public Comparison comparison(List<String> ignored) {
     Comparison comparison = Comparison.standard().ignoring(ignored.toArray(String[]::new));
@@ -74,7 +79,11 @@ public record Script(
   public int seeds() {
     int length =
         sources.stream()
-            .mapToInt(each -> each.statements().size() + each.partners().exchanges().size() + 2)
+            .mapToInt(each ->
+                each.statements().size()
+                    + each.partners().exchanges().size()
+                    + each.partners().steps().size()
+                    + 2)
             .max()
             .orElse(0);
     return trial.kind() == Trial.Kind.REFUSAL

@@ -4,14 +4,20 @@ import dev.synod.core.api.Internal;
 import dev.synod.junit.fault.Fault;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.IdempotencyKey;
+import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.partner.Doubt;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.run.LibraryCalls;
+import dev.synod.patterns.host.LibraryStep;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The script of each kind of trial. */
 @Internal
@@ -63,18 +69,78 @@ public final class Scripts {
   /** Returns a fault within a call. Its client tries again, as does the next run of a batch. */
   static Script crash(Recorded recorded) {
     Call call = recorded.call();
-    Step again =
-        Traits.isBatch(recorded)
-            ? new Step.Await(Script.RETRY, call, 1)
-            : new Step.Retry(Script.RETRY, call, Script.FIRST);
-    return alone(
-        Trial.Kind.CRASH,
-        recorded,
-        List.of(new Step.Start(Script.FIRST, call, 1), new Step.Settle(), again));
+    Optional<String> queue = call instanceof JobCall job ? job.queue() : Optional.empty();
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        queue.isPresent()
+            ? new Step.Enqueue(Script.FIRST, queue.get())
+            : new Step.Start(Script.FIRST, call, 1));
+    steps.addAll(List.of(new Step.JoinTasks(), new Step.Settle()));
+    // The leases of a crashed process would turn an earlier retry away.
+    Stream.of(LibraryStep.Kind.LOCKS, LibraryStep.Kind.CLAIMS_KEY)
+        .flatMap(kind -> lease(recorded, kind).stream())
+        .max(Comparator.naturalOrder())
+        .ifPresent(lease -> steps.add(new Step.Sleep(lease)));
+    if (queue.isEmpty()) {
+      steps.add(
+          Traits.isBatch(recorded)
+              ? new Step.Await(Script.RETRY, call, 1)
+              : new Step.Retry(Script.RETRY, call, Script.FIRST));
+    }
+    return alone(Trial.Kind.CRASH, recorded, steps);
+  }
+
+  private static Optional<Duration> lease(Recorded recorded, LibraryStep.Kind kind) {
+    return recorded
+        .partners()
+        .longestLease(kind)
+        .filter(lease -> lease.compareTo(Script.RECOVERY) <= 0);
+  }
+
+  /**
+   * Returns a race in which the first holder of a lock may outlast its lease. Two calls follow it,
+   * because overwriting one equal call would look as if the holder had done nothing.
+   */
+  static Optional<Script> expiry(Recorded recorded) {
+    Call call = recorded.call();
+    Duration gap = LibraryCalls.OVERRUN.dividedBy(3);
+    return lease(recorded, LibraryStep.Kind.LOCKS)
+        .map(lease ->
+            new Script(
+                new Trial(
+                    Trial.Kind.RACE,
+                    List.of(call.name(), call.name()),
+                    2,
+                    List.of(recorded.test())),
+                List.of(recorded),
+                List.of(List.of(call)),
+                List.of(
+                    new Step.Start("A", call, 1),
+                    new Step.Sleep(lease.plus(gap)),
+                    new Step.Start("B", call, 2),
+                    new Step.Sleep(gap),
+                    new Step.Start("C", call, 2)),
+                List.of(Fault.PAUSE),
+                doubt(Trial.Kind.RACE, recorded).orElse("")));
+  }
+
+  /** Returns two different messages, one after the other, of which neither may be skipped. */
+  static Script distinctMessages(Recorded recorded, Call other) {
+    Call call = recorded.call();
+    return of(
+        Trial.Kind.RACE,
+        List.of(call.name(), call.name()),
+        List.of(recorded),
+        List.of(List.of(call)),
+        List.of(
+            new Step.ExpectDistinctKeys(),
+            new Step.Await("A", call, 1),
+            new Step.Await("B", other, 1)));
   }
 
   static Script redelivery(Recorded recorded, ListenerCall message) {
-    return alone(Trial.Kind.REDELIVERY, recorded, List.of(new Step.Send(message)));
+    return alone(
+        Trial.Kind.REDELIVERY, recorded, List.of(new Step.Send(message), new Step.JoinTasks()));
   }
 
   /** Returns two attempts with one key. Their orders include one after the other. */
@@ -161,10 +227,7 @@ public final class Scripts {
 
   private static Optional<String> doubt(Trial.Kind kind, Recorded recorded) {
     Optional<Doubt> ofPartner =
-        recorded
-            .partners()
-            .doubt()
-            .filter(each -> kind != Trial.Kind.RACE || each.kind() != Doubt.Kind.READ_THEN_WRITE);
+        recorded.partners().doubts().stream().filter(each -> mayExplain(each, kind)).findFirst();
     if (ofPartner.isPresent()) {
       return Optional.of(
           "Another system may prevent this, because "
@@ -192,5 +255,14 @@ public final class Scripts {
           .map(unused -> "The listener was called directly; its broker may never overlap these.");
     }
     return Optional.empty();
+  }
+
+  /** A reservation keeps a second request out, but does not complete or undo an interrupted one. */
+  private static boolean mayExplain(Doubt doubt, Trial.Kind kind) {
+    return switch (doubt.kind()) {
+      case EXCLUSION -> kind != Trial.Kind.CRASH;
+      case READ_THEN_WRITE -> kind != Trial.Kind.RACE;
+      case CHANGING_ANSWERS -> true;
+    };
   }
 }

@@ -26,4 +26,16 @@ public sealed interface Step {
 
   /** Makes a request to the first instance, unless an earlier one has had a successful reply. */
   record Retry(String name, Call call, String earlier) implements Step {}
+
+  /** Waits for the requests, and for the tasks and sagas that they cause, while faults continue. */
+  record JoinTasks() implements Step {}
+
+  /** Lets time pass without waiting for the requests. */
+  record Sleep(Duration duration) implements Step {}
+
+  /** Adds an occurrence of a recurring task to its queue, as its schedule does. */
+  record Enqueue(String name, String queue) implements Step {}
+
+  /** Declares that no call of the trial is a duplicate of another. */
+  record ExpectDistinctKeys() implements Step {}
 }

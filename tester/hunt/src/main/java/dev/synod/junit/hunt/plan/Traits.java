@@ -27,7 +27,9 @@ public final class Traits {
     if (!recorded.reply().succeeded()) {
       return Entry.Use.REFUSED;
     }
-    if (recorded.statements().isEmpty() && recorded.partners().exchanges().isEmpty()) {
+    if (recorded.statements().isEmpty()
+        && recorded.partners().exchanges().isEmpty()
+        && recorded.partners().queues().isEmpty()) {
       return Entry.Use.IDLE;
     }
     return changes(recorded) ? Entry.Use.WROTE : Entry.Use.READ;

@@ -1,8 +1,13 @@
 package dev.synod.junit.hunt.record;
 
+import dev.synod.junit.run.PendingWork;
+import dev.synod.junit.spring.TestTransaction;
+import dev.synod.patterns.host.LibraryStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -14,8 +19,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The tasks that a call leaves with the application's thread pools. The recorder waits for them, so
- * that their SQL counts for this call and their rows are in the state before the next.
+ * The tasks that a call leaves with the application's thread pools and task queues. The recorder
+ * waits for them, so that their SQL counts for this call and their rows are in the state before the
+ * next.
  */
 final class BackgroundWork {
 
@@ -26,6 +32,7 @@ final class BackgroundWork {
 
   private final ConfigurableApplicationContext context;
   private final Load before;
+  private final Queue<LibraryStep> steps = new ConcurrentLinkedQueue<>();
 
   /**
    * The sums of all pools.
@@ -39,9 +46,24 @@ final class BackgroundWork {
     this.before = load();
   }
 
+  void add(LibraryStep step) {
+    steps.add(step);
+  }
+
+  List<LibraryStep> steps() {
+    return List.copyOf(steps);
+  }
+
+  /** A delayed task does not count, and neither does one that a test's transaction holds back. */
+  private boolean hasDueTasks() {
+    PendingWork work = new PendingWork();
+    steps.forEach(step -> work.add(step, 0));
+    return work.nanosUntilWork(0) == 0 && !TestTransaction.isActive();
+  }
+
   void await() {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (isBusy() && deadline - System.nanoTime() > 0) {
+    while ((isBusy() || hasDueTasks()) && deadline - System.nanoTime() > 0) {
       LockSupport.parkNanos(POLL.toNanos());
     }
   }

@@ -17,6 +17,7 @@ import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.State;
 import dev.synod.junit.spring.TestTransaction;
+import dev.synod.patterns.host.LibraryStep;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,6 +134,10 @@ final class OpenCall {
     return ended.get() || answered.getAsBoolean();
   }
 
+  void takes(LibraryStep step) {
+    background.add(step);
+  }
+
   void executes(ObservedStatement statement) {
     statements.add(statement);
   }
@@ -207,7 +212,7 @@ final class OpenCall {
       recording.guarded(() -> {
         background.await();
         context.application().reportRedisCommands();
-        partners = partnerRecording.end();
+        partners = partnerRecording.end().with(background.steps());
         return partners;
       });
       recording.close(this);
@@ -233,6 +238,7 @@ final class OpenCall {
             && loadedTables.isEmpty()
             && !usedCache
             && partners.exchanges().isEmpty()
+            && partners.queues().isEmpty()
             && (!service || before == null || partners.mockCalls().isEmpty());
     if (service && !idle) {
       context.idleCalls().put(key, Integer.MIN_VALUE);

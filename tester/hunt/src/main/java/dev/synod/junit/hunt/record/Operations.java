@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.record;
 
 import dev.synod.junit.hunt.call.BeanMethod;
 import dev.synod.junit.hunt.call.BeanMethod.Trigger;
+import dev.synod.junit.hunt.call.Handlers;
 import dev.synod.junit.hunt.call.Wiring;
 import dev.synod.junit.hunt.generate.Route;
 import dev.synod.junit.hunt.result.Operation;
@@ -153,6 +154,7 @@ final class Operations {
       all.addAll(Endpoint.operations(Routes.of(wiring.context(), main)));
     }
     beanClasses.get().forEach(type -> all.addAll(listenersAndJobs(type)));
+    all.addAll(Handlers.declaredIn(wiring.context(), wiring::owns));
     return all;
   }
 

@@ -1,8 +1,10 @@
 package dev.synod.junit.hunt.record;
 
 import dev.synod.agent.hooks.CallHooks;
+import dev.synod.patterns.host.SimulationHook;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ final class Recorder implements CallHooks.Observer {
 
   static void listen() {
     CallHooks.observe(new Recorder());
+    SimulationHook.recordSteps(
+        step -> Optional.ofNullable(current()).ifPresent(each -> each.takes(step)));
   }
 
   /** Returns false if another test is being recorded. */

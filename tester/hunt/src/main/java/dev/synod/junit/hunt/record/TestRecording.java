@@ -7,6 +7,7 @@ import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.jdbc.ObservedStatement;
 import dev.synod.junit.outcome.MethodCall;
+import dev.synod.patterns.host.LibraryStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -185,6 +186,13 @@ final class TestRecording {
     OpenCall call = owner();
     if (call != null) {
       call.sends(mail);
+    }
+  }
+
+  void takes(LibraryStep step) {
+    OpenCall call = owner();
+    if (call != null) {
+      call.takes(step);
     }
   }
 

@@ -44,7 +44,10 @@ public sealed interface Entry extends Serializable {
   /** A generated request to an endpoint has called another system, and got an invented response. */
   record InventedResponse(String operation) implements Entry {}
 
-  /** An operation has published an application event, for which a listener has run. */
+  /**
+   * An operation has caused an event listener to run, or a handler to run while faults were
+   * injected.
+   */
   record Notified(String listener, String operation) implements Entry {}
 
   /**

@@ -24,7 +24,9 @@ public record Operation(Kind kind, String name, @Nullable Place place, List<Inpu
     LISTENER,
     JOB,
     /** A method of a bean that a test calls directly. */
-    SERVICE
+    SERVICE,
+    /** The handler of a task queue, or a step of a saga, which other operations cause to run. */
+    HANDLER
   }
 
   /**

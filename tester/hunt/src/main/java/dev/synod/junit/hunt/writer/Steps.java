@@ -14,6 +14,7 @@ import dev.synod.junit.hunt.plan.Step;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.reflect.Members;
 import dev.synod.junit.spring.messaging.SimulatedMessages;
+import dev.synod.patterns.task.TaskQueues;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.time.Duration;
@@ -67,6 +68,15 @@ final class Steps {
           body.statement(kept ? request.after("var " + EARLIER + " =") : request);
         }
         case Step.Send message -> body.statement(message(message.call()));
+        case Step.JoinTasks join -> {
+          if (users.context().getBeanNamesForType(TaskQueues.class).length > 0) {
+            body.statement(Code.call("run.joinTasks", duration(Script.RECOVERY)));
+          }
+        }
+        case Step.Sleep sleep -> body.statement(Code.call("run.sleep", duration(sleep.duration())));
+        case Step.ExpectDistinctKeys distinct -> {}
+        case Step.Enqueue enqueue ->
+            throw new Unwritable("Synod has enqueued an occurrence of the recurring task itself");
         case Step.Settle settle -> body.statement(settle());
         case Step.Await await ->
             body.statement(request(await.name(), await.call(), await.instance()))

@@ -3,6 +3,7 @@ package dev.synod.junit.spring.messaging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.synod.junit.reflect.PrivateMember;
+import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.spring.remote.ActiveRun;
 import dev.synod.junit.spring.remote.ClientSearch;
 import dev.synod.junit.spring.remote.Json;
@@ -159,5 +160,16 @@ final class Kafka implements Messaging {
       record.headers().add("__TypeId__", body.getClass().getName().getBytes(UTF_8));
     }
     return broker.enqueue(topics.append(broker, record, topics.describe(record, key)));
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // An outbox stores serialized records.
+  public void attach(Broker broker) {
+    LibraryCalls.of(broker.threads())
+        .useBroker(stored -> {
+          var record = (ProducerRecord<byte[], byte[]>) stored;
+          return topics.send(broker, record, topics.describe(record, record.key()), any -> {})
+              == null;
+        });
   }
 }

@@ -70,17 +70,7 @@ final class KafkaSender {
     ProducerRecord<byte[], byte[]> bytes = threads.outside(() -> serialize(record));
     SentMessage message = topics.describe(bytes, record.key());
     List<Envelope> appended = new ArrayList<>();
-    Fault fault =
-        broker.send(
-            topic,
-            List.of(message),
-            () -> {
-              appended.add(topics.append(broker, bytes, message));
-              broker.arrived(topic, message);
-              if (!broker.enqueue(appended.getFirst())) {
-                broker.leaves(message);
-              }
-            });
+    Fault fault = topics.send(broker, bytes, message, appended::add);
     if (fault == null) {
       var stored = (ConsumerRecord<?, ?>) appended.getFirst().content();
       var metadata = metadata(topic, stored.partition(), stored.offset(), stored.timestamp());

@@ -2,6 +2,7 @@ package dev.synod.junit.spring.messaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.synod.junit.fault.Fault;
 import dev.synod.junit.reflect.PrivateMember;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.remote.Json;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -69,6 +71,25 @@ final class KafkaTopics {
     String text =
         key instanceof byte[] bytes ? new String(bytes, UTF_8) : Objects.toString(key, null);
     return new SentMessage(record.topic(), text, headers, record.value(), json);
+  }
+
+  /** Sends a record of the application, and returns the fault that its sender sees, if any. */
+  @Nullable Fault send(
+      Broker broker,
+      ProducerRecord<byte[], byte[]> record,
+      SentMessage message,
+      Consumer<Envelope> onArrival) {
+    return broker.send(
+        record.topic(),
+        List.of(message),
+        () -> {
+          Envelope appended = append(broker, record, message);
+          onArrival.accept(appended);
+          broker.arrived(record.topic(), message);
+          if (!broker.enqueue(appended)) {
+            broker.leaves(message);
+          }
+        });
   }
 
   Envelope append(Broker broker, ProducerRecord<byte[], byte[]> record, SentMessage message) {

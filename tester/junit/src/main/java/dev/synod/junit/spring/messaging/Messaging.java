@@ -23,4 +23,7 @@ interface Messaging extends ClientSearch.Library {
 
   /** Sends a message of the test, unless no listener of this library would receive it. */
   boolean inject(Broker broker, String destination, @Nullable String key, Object body);
+
+  /** Connects the clients that have no template, such as the relay of an outbox, to a run. */
+  default void attach(Broker broker) {}
 }

@@ -109,6 +109,7 @@ public final class MessagingHook implements InstanceHook {
       instance.joinTrials(threads);
       instance.search.attach(threads);
       Broker.of(threads).subscribe(node, instance.listeners);
+      instance.libraries.forEach(library -> library.attach(Broker.of(threads)));
       for (Listener listener : instance.stopped) {
         threads.scope().caveat("the listener of " + listener + ", whose autoStartup is false");
       }

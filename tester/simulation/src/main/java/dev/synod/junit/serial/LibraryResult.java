@@ -1,0 +1,98 @@
+package dev.synod.junit.serial;
+
+import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.Value;
+import dev.synod.junit.run.LibraryCalls;
+import dev.synod.junit.run.RunThreads;
+import dev.synod.patterns.host.LibraryStep;
+import dev.synod.patterns.queue.SagaNames;
+import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.TaskState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Something that Synod's libraries have left undone, or could not guarantee. Comparisons use these
+ * results and the {@link #unfinishedTasks} in place of the libraries' tables.
+ *
+ * @param subject the name of the queue, saga, operation, job or lock
+ */
+record LibraryResult(Symptom symptom, String subject) {
+
+  /** Returns the results of a run. */
+  static List<LibraryResult> of(LibraryCalls calls) {
+    Set<LibraryResult> all = new LinkedHashSet<>();
+    calls
+        .expiredLock()
+        .ifPresent(lock -> all.add(new LibraryResult(Symptom.EXPIRED_LEASE, lock.subject())));
+    for (LibraryStep step : calls.steps()) {
+      Symptom symptom =
+          switch (step.kind()) {
+            case DEAD_LETTERS_TASK -> Symptom.DEAD_TASK;
+            case PARKS_SAGA -> Symptom.PARKED_SAGA;
+            case FINDS_KEY_UNRESOLVED -> Symptom.UNRESOLVED_REQUEST;
+            case SKIPS_JOB -> Symptom.SKIPPED_JOB;
+            case REPLAYS_KEY -> calls.expectsDistinctKeys() ? Symptom.BROAD_KEY : null;
+            default -> null;
+          };
+      if (symptom != null) {
+        all.add(new LibraryResult(symptom, step.subject()));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  /** Returns whether this is a question even if the run equals a serial order. */
+  boolean needsAttention() {
+    return symptom != Symptom.SKIPPED_JOB && symptom != Symptom.EXPIRED_LEASE;
+  }
+
+  /**
+   * Returns an effect for each task that the run has left waiting or has canceled. The effect of
+   * any other task is what its handler has done.
+   */
+  static List<Effect> unfinishedTasks(RunThreads threads) {
+    LibraryCalls calls = LibraryCalls.of(threads);
+    Map<List<String>, LibraryStep> open = new LinkedHashMap<>();
+    for (LibraryStep step : calls.steps()) {
+      List<String> task = List.of(step.subject(), step.id());
+      switch (step.kind()) {
+        case ADDS_TASK, CANCELS_TASK -> open.putIfAbsent(task, step);
+        case COMPLETES_TASK, DEAD_LETTERS_TASK -> open.remove(task);
+        default -> {}
+      }
+    }
+    List<Effect> effects = new ArrayList<>();
+    for (LibraryStep step : open.values()) {
+      Optional<TaskState> state =
+          calls
+              .taskStore()
+              .flatMap(store -> store.find(step.subject(), step.id()))
+              .map(StoredTask::state);
+      boolean waits =
+          state.filter(each -> each == TaskState.WAITING || each == TaskState.RUNNING).isPresent();
+      boolean canceled =
+          step.kind() == LibraryStep.Kind.CANCELS_TASK
+              && state.equals(Optional.of(TaskState.CANCELED));
+      if (waits || calls.taskStore().isEmpty()) {
+        threads
+            .scope()
+            .caveat(
+                "the payloads and the work of tasks in "
+                    + step.subject()
+                    + " that had not run when the outcome was compared");
+      }
+      // After a crash, a saga may have a second timer, which has no effect.
+      if ((waits || canceled) && !step.subject().startsWith(SagaNames.PREFIX)) {
+        String target = (waits ? "waiting" : "canceled") + " task in " + step.subject();
+        effects.add(new Effect(Effect.Kind.CALL, target, null, false, Value.NULL));
+      }
+    }
+    return effects;
+  }
+}

@@ -6,9 +6,9 @@ import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.ResourceBundle;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class SimulationHook {
+
+  /** What a worker polls. */
+  @Internal
+  public enum Polled {
+    TASKS,
+    ENTRIES
+  }
 
   /** The host of one simulated process, from its start until it crashes. */
   public interface ProcessHost extends Host {
@@ -54,7 +61,7 @@ public final class SimulationHook {
 
     /** Waits for a worker's next poll; see {@link SimulationHook#awaitPoll}. */
     @Internal
-    default void awaitPoll(Signal signal, long pollAt, OptionalLong dueAt)
+    default void awaitPoll(Signal signal, Polled data, long pollAt, LongSupplier dueAt)
         throws InterruptedException {
       signal.awaitUntil(pollAt);
     }
@@ -103,16 +110,16 @@ public final class SimulationHook {
    * nothing.
    *
    * @param dueAt the instant, not before the poll, until which the worker has nothing to do unless
-   *     the store is written; empty if the worker cannot tell
+   *     the store is written; only a simulation asks for it
    */
   @Internal
-  public static void awaitPoll(Host.Signal signal, long pollAt, OptionalLong dueAt)
+  public static void awaitPoll(Host.Signal signal, Polled data, long pollAt, LongSupplier dueAt)
       throws InterruptedException {
     ProcessHost simulated = current();
     if (simulated == null) {
       signal.awaitUntil(pollAt);
     } else {
-      simulated.awaitPoll(signal, pollAt, dueAt);
+      simulated.awaitPoll(signal, data, pollAt, dueAt);
     }
   }
 

@@ -11,11 +11,11 @@ import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -221,10 +221,28 @@ public final class SagaRecovery implements AutoCloseable {
         }
         hanging.clear();
         sagas.stuck.reportSlow();
-        SimulationHook.awaitPoll(wake, next, OptionalLong.empty());
+        SimulationHook.awaitPoll(
+            wake, SimulationHook.Polled.ENTRIES, next, () -> leases.deadlineIn(untilFirstExpiry()));
       }
     } catch (InterruptedException ended) {
       // Only a shutdown of the process interrupts this thread.
+    }
+  }
+
+  /** Returns the time until the lease of a saga ends, or zero if that is unknown. */
+  private Duration untilFirstExpiry() {
+    int most = leases.store().capabilities().limits().rows();
+    try {
+      List<Entry> all = scan.byKey(sagas.prefix(), "", most);
+      return all.size() == most
+          ? Duration.ZERO
+          : all.stream()
+              .filter(entry -> !entry.released())
+              .map(Entry::leaseLeft)
+              .min(Comparator.naturalOrder())
+              .orElse(REMINDER);
+    } catch (StoreException unavailable) {
+      return Duration.ZERO;
     }
   }
 

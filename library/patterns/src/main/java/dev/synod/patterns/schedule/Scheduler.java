@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -142,7 +141,8 @@ final class Scheduler implements TaskQueues.Companion {
       while (!stopped) {
         try {
           long pollAt = roundOrReport();
-          SimulationHook.awaitPoll(signal, pollAt, OptionalLong.of(pollAt + idleNanos));
+          SimulationHook.awaitPoll(
+              signal, SimulationHook.Polled.TASKS, pollAt, () -> pollAt + idleNanos);
         } catch (InterruptedException ignored) {
           // Only the workers' stop ends the schedules.
         }

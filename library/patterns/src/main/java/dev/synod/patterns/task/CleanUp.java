@@ -1,6 +1,7 @@
 package dev.synod.patterns.task;
 
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,9 @@ final class CleanUp {
     this.queue = queue;
     this.retention = retention;
     this.intervalNanos = Math.clamp(retention.toNanos(), MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
-    this.dueAt = runtime.host().nanoTime() + MIN_INTERVAL_NANOS;
+    // No task of a simulated run can expire sooner, and thousands of runs would each look.
+    long first = SimulationHook.current() == null ? 0 : retention.toNanos();
+    this.dueAt = runtime.host().nanoTime() + Math.max(first, MIN_INTERVAL_NANOS);
   }
 
   void startIfDue() {

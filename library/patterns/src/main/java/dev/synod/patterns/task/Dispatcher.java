@@ -17,7 +17,6 @@ import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +57,10 @@ final class Dispatcher {
   private volatile long stopDeadline;
   private volatile boolean interruptedAny;
   private long searchAt;
+
+  /** When a search can find work, unless the queue changes before. */
+  private long workAt;
+
   private long pauseNanos;
   private int failures;
 
@@ -80,6 +83,7 @@ final class Dispatcher {
     this.held = new HeldTasks(delivery, shared, wake::raise);
     this.cleanUp = new CleanUp(runtime, delivery.queue(), delivery.options().retention());
     this.searchAt = host.nanoTime();
+    this.workAt = searchAt;
     this.pauseNanos = delivery.options().pollInterval().toNanos();
     this.lookout = shared.lookout();
     this.permits = shared.permits();
@@ -169,8 +173,12 @@ final class Dispatcher {
 
   private void awaitWork() throws InterruptedException {
     long pollAt = held.nextReport(nextWake());
-    boolean idle = !stopping && held.isIdle();
-    SimulationHook.awaitPoll(wake, pollAt, OptionalLong.of(idle ? searchAt : pollAt));
+
+    SimulationHook.awaitPoll(
+        wake,
+        SimulationHook.Polled.TASKS,
+        pollAt,
+        () -> stopping || failures > 0 || held.hasSkipped() ? pollAt : held.nextReport(workAt));
   }
 
   private Scope joinPermits() {
@@ -236,6 +244,7 @@ final class Dispatcher {
     if (news != null) {
       long now = host.nanoTime();
       news.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+      workAt = earliest(workAt, searchAt);
       Duration retention = delivery.options().retention();
       expired = news.oldestFinished().filter(age -> age.compareTo(retention) >= 0).isPresent();
     }
@@ -254,6 +263,7 @@ final class Dispatcher {
       lookout.remove(watcher);
       // Without room, the next search follows the end of an attempt.
       searchAt = sent + delivery.options().pollInterval().toNanos();
+      workAt = searchAt;
     }
     if (limit == 0 && report.settlements().isEmpty() && report.renewals().isEmpty()) {
       return;
@@ -310,6 +320,8 @@ final class Dispatcher {
       searchAt = now;
     }
     response.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+    boolean sawAll = request.from() == 0 && response.claimed().size() < request.limit();
+    workAt = sawAll ? now + response.nextDue().map(Duration::toNanos).orElse(IDLE_NANOS) : searchAt;
   }
 
   private void tell(Poll request, Poll.Response response) {

@@ -175,6 +175,7 @@ final class Explorer {
       return new Impossible(met.obstacle().reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
       // One trial that cannot be simulated must end neither the hunt nor the project's tests.
+
       return new Unfit(String.valueOf(Objects.requireNonNullElse(failure.getMessage(), failure)));
     }
   }

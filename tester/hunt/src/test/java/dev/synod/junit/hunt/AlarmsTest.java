@@ -101,8 +101,8 @@ class AlarmsTest {
     return new Account(
         List.of(),
         null,
-        Stream.of(events)
-            .map(each -> new Account.Line("application", each, false, true, List.of()))
+        Stream.concat(Stream.of(new Event.Restart("shop")), Stream.of(events))
+            .map(each -> new Account.Line("shop", each, false, true, List.of()))
             .toList());
   }
 }

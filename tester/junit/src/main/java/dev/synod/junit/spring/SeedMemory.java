@@ -178,14 +178,9 @@ final class SeedMemory {
         .anyMatch(SeedMemory::isOfApplication);
   }
 
-  /**
-   * Hibernate's ranges of IDs decide only which IDs new rows get, and Synod's libraries coordinate
-   * through their store.
-   */
+  /** Hibernate's ranges of IDs decide only which IDs new rows get. */
   private static boolean isOfApplication(String field) {
-    return Stream.of(
-            "org.hibernate.id.", "dev.synod.patterns.", "dev.synod.spring.", "dev.synod.stores.")
-        .noneMatch(field::startsWith);
+    return !field.startsWith("org.hibernate.id.");
   }
 
   void restore() {

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnCode {
 
-  private static final String SYNOD = "dev.synod.";
+  /** Synod itself, without its example applications. */
+  private static final Pattern SYNOD = Pattern.compile("dev\\.synod\\.(?!examples\\.).*");
+
   private static final Pattern TEST_NAME = Pattern.compile(".*(Tests?|IT)");
 
   /** Where Maven and Gradle put the test code of any module. */
@@ -83,7 +85,7 @@ public final class OwnCode {
       return false;
     }
     return location.equals(testLocation)
-        || (!type.getName().startsWith(SYNOD)
+        || (!SYNOD.matcher(type.getName()).matches()
             && (isFolder(location) || type.getName().startsWith(prefix)));
   }
 

@@ -59,6 +59,11 @@ public final class Dump {
    * @param rows the text of each value, in the order of the columns
    */
   public record Table(String name, List<Column> columns, List<List<@Nullable String>> rows) {
+    /** Returns whether the table belongs to Synod's libraries. */
+    public boolean isOfLibrary() {
+      return LibrarySql.isTable(name);
+    }
+
     /** Returns whether the table only stands in for a sequence. */
     public boolean isCounter() {
       return counterColumn(this) >= 0;

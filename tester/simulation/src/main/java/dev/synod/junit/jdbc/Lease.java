@@ -16,14 +16,17 @@ import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
 import dev.synod.junit.trace.Event.Result;
+import dev.synod.patterns.host.SimulationHook.Polled;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +71,11 @@ final class Lease {
   private long transaction;
   private boolean wrote;
 
-  /**
-   * Whether the transaction has a statement of the application, and one that names Synod's store.
-   */
+  /** Whether the transaction has a statement of the application. */
   private boolean hasOwnStatement;
 
-  private boolean usedStore;
+  /** The data of Synod's libraries that the transaction may have written. */
+  private final Set<Polled> written = EnumSet.noneOf(Polled.class);
 
   /** Whether the latest round trip was a step. */
   private boolean stepped;
@@ -170,7 +172,7 @@ final class Lease {
 
   /** Returns whether the latest round trip is a worker's search for work, which changes nothing. */
   boolean isPoll(Runner sender) {
-    return ofLibrary && !stepped && library.workers().has(sender);
+    return ofLibrary && !stepped && sender.polls();
   }
 
   private String describe(Payload payload) {
@@ -232,9 +234,9 @@ final class Lease {
     }
     if (wrote && !session.inTransaction) {
       run.committed();
-      if (usedStore && !isPoll(threads.me())) {
-        library.workers().wake();
-      }
+    }
+    if (!session.inTransaction && !isPoll(threads.me())) {
+      written.forEach(data -> library.workers(data).wake());
     }
     if (fault == Fault.DRIVER_EXCEPTION) {
       throw faults.unchecked("after COMMIT");
@@ -254,7 +256,7 @@ final class Lease {
       session.inTransaction = !commits;
       wrote = false;
       hasOwnStatement = false;
-      usedStore = false;
+      written.clear();
       uncommitted.clear();
     }
   }
@@ -262,7 +264,11 @@ final class Lease {
   private void note(Sql sql, boolean writes, boolean calls) {
     wrote |= writes;
     hasOwnStatement |= !ofLibrary;
-    usedStore |= LibrarySql.namesStore(sql);
+    if (library.areSteps()
+        && LibrarySql.namesStore(sql)
+        && (writes || LibrarySql.hidesWrite(sql))) {
+      written.add(LibrarySql.dataOf(sql));
+    }
     if (sql.writes() && !(ofLibrary && threads.me().role() == Runner.Role.BACKGROUND)) {
       threads.steps().write(threads.me(), sql.text());
     }
@@ -273,7 +279,8 @@ final class Lease {
     if (!ofLibrary) {
       borrowing.beforeStatement(this, sql);
     }
-    session.changed |= sql.changesSession();
+    // A library sets its own variables before each use, so they need no new session.
+    session.changed |= sql.changesSession() && !(ofLibrary && LibrarySql.namesStore(sql));
     session.locked |= calls || sql.locksSession();
     if (writes || sql.defines()) {
       run.written.addAll(sql.names());

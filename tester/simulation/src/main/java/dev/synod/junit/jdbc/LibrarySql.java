@@ -1,8 +1,10 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.statement.Sql;
+import dev.synod.patterns.host.SimulationHook.Polled;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Recognizes the statements with which Synod's libraries implement their calls. */
 final class LibrarySql {
@@ -50,5 +52,17 @@ final class LibrarySql {
   /** Returns whether a name is that of a table or a routine of Synod. */
   static boolean isTable(String name) {
     return name.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
+  }
+
+  /** Returns the data that a statement which names a store concerns. */
+  static Polled dataOf(Sql sql) {
+    return sql.names().stream().anyMatch(name -> isTable(name) && name.contains("task"))
+        ? Polled.TASKS
+        : Polled.ENTRIES;
+  }
+
+  /** Returns whether a statement may write although it begins otherwise, as within a SET. */
+  static boolean hidesWrite(Sql sql) {
+    return Stream.of("insert", "update", "merge", "delete").anyMatch(sql::mentions);
   }
 }

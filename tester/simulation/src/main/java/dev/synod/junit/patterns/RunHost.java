@@ -7,11 +7,12 @@ import dev.synod.junit.trace.Trace;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.host.SimulationHook;
+import dev.synod.patterns.host.SimulationHook.Polled;
 import dev.synod.patterns.host.Timer;
 import dev.synod.patterns.queue.MemoryTaskStore;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -165,10 +166,10 @@ public final class RunHost implements SimulationHook.ProcessHost {
   }
 
   @Override
-  public void awaitPoll(Signal signal, long pollAt, OptionalLong dueAt)
+  public void awaitPoll(Signal signal, Polled data, long pollAt, LongSupplier dueAt)
       throws InterruptedException {
     if (signal instanceof RunSignal own && LibraryCalls.of(threads).areSteps()) {
-      own.awaitPoll(pollAt, dueAt);
+      own.awaitPoll(data, pollAt, dueAt.getAsLong());
     } else {
       signal.awaitUntil(pollAt);
     }

@@ -5,9 +5,9 @@ import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.SimulationHook.Polled;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 
 /** A signal in virtual time. */
 final class RunSignal implements Host.Signal {
@@ -37,8 +37,8 @@ final class RunSignal implements Host.Signal {
   }
 
   /** Waits until a poll is due, and then for as long as the poll would find nothing. */
-  void awaitPoll(long pollAt, OptionalLong dueAt) throws InterruptedException {
-    IdleWorkers workers = LibraryCalls.of(threads).workers();
+  void awaitPoll(Polled data, long pollAt, long dueAt) throws InterruptedException {
+    IdleWorkers workers = LibraryCalls.of(threads).workers(data);
     workers.add(threads.me());
     if (!awaitUntil(pollAt)) {
       workers.delayPoll(

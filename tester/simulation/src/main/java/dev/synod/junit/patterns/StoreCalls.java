@@ -7,12 +7,14 @@ import dev.synod.junit.run.Polling;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.run.Runner;
 import dev.synod.junit.trace.Event;
+import dev.synod.patterns.host.SimulationHook.Polled;
 import dev.synod.patterns.store.StoreException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One client's calls to a simulated store. Each is a step that can fail or lose its response. */
@@ -62,7 +64,7 @@ final class StoreCalls {
     Shown event = shown.apply(result);
     Polling.of(threads).changedIf(() -> event != null && event.changed);
     if (event != null && event.changed) {
-      LibraryCalls.of(threads).workers().wake();
+      Stream.of(Polled.values()).forEach(data -> LibraryCalls.of(threads).workers(data).wake());
     }
     if (event != null && !isRepetition(what, event)) {
       threads.record(() -> new Event.Call(Event.Target.STORE, what, event.changed, event.result));

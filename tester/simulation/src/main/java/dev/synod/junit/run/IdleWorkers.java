@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalLong;
 
 /** Lets Synod's workers sleep until their store is written or their next work is due. */
 @Internal
@@ -18,7 +16,6 @@ public final class IdleWorkers {
   /** How many of the {@link #writes} each worker's latest poll has seen. */
   private final Map<Runner, Long> seen = new HashMap<>();
 
-  private final Map<Runner, Polling.Pace> paces = new HashMap<>();
   private long writes;
 
   IdleWorkers(RunThreads threads) {
@@ -27,12 +24,7 @@ public final class IdleWorkers {
 
   /** Declares that a thread polls a store. */
   public void add(Runner worker) {
-    seen.putIfAbsent(worker, worker.storeWritesAtStart);
-  }
-
-  /** Returns whether a thread polls a store. Its polls may look like writes, but wake nobody. */
-  public boolean has(Runner thread) {
-    return seen.containsKey(thread);
+    worker.polls = true;
   }
 
   /** Reports that a store may have new work. */
@@ -44,20 +36,16 @@ public final class IdleWorkers {
   /**
    * Delays a poll of the calling thread, which is due, for as long as it would find nothing.
    *
-   * @param dueAt when the worker has work in any case; if that is unknown, polls are only thinned
-   *     out
+   * @param dueAt when the worker has work in any case
    */
-  public void delayPoll(OptionalLong dueAt, Polling.Wait<InterruptedException> wait)
+  public void delayPoll(long dueAt, Polling.Wait<InterruptedException> wait)
       throws InterruptedException {
     Runner me = threads.me();
-    long known = Objects.requireNonNull(seen.get(me));
-    if (dueAt.isEmpty()) {
-      Polling.of(threads)
-          .thinOut(paces.computeIfAbsent(me, first -> Polling.Pace.ofJob(me.name)), wait);
-    } else if (threads.now() < dueAt.getAsLong()) {
+    long known = seen.getOrDefault(me, 0L);
+    if (threads.now() < dueAt) {
       asleep.add(me);
       try {
-        wait.until(() -> writes != known, dueAt.getAsLong());
+        wait.until(() -> writes != known, dueAt);
       } finally {
         asleep.remove(me);
       }
@@ -65,7 +53,8 @@ public final class IdleWorkers {
     }
   }
 
-  long writes() {
-    return writes;
+  /** Takes note of a new thread, whose first poll will see all writes so far. */
+  void addThread(Runner thread) {
+    seen.put(thread, writes);
   }
 }

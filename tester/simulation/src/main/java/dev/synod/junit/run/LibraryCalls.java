@@ -5,6 +5,7 @@ import dev.synod.junit.fault.Fault;
 import dev.synod.junit.trace.Event;
 import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.host.LibraryStep.Kind;
+import dev.synod.patterns.host.SimulationHook.Polled;
 import dev.synod.patterns.queue.TaskStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,8 @@ public final class LibraryCalls {
   }
 
   private final RunThreads threads;
-  private final IdleWorkers workers;
+  private final IdleWorkers ofTasks;
+  private final IdleWorkers ofEntries;
   private final PendingWork pending = new PendingWork();
   private final List<LibraryStep> steps = new ArrayList<>();
   private final List<LibraryStep> exposed = new ArrayList<>();
@@ -49,7 +51,8 @@ public final class LibraryCalls {
 
   private LibraryCalls(RunThreads threads) {
     this.threads = threads;
-    this.workers = new IdleWorkers(threads);
+    this.ofTasks = new IdleWorkers(threads);
+    this.ofEntries = new IdleWorkers(threads);
   }
 
   /** Returns the calls of a run. */
@@ -81,7 +84,7 @@ public final class LibraryCalls {
     if (threads.faults().allows(Fault.CRASH)) {
       exposed.add(step);
     }
-    me.inLibraryCall = workers.has(me);
+    me.inLibraryCall = me.polls;
     if (!step.text().isEmpty()) {
       threads.record(
           () -> new Event.Call(Event.Target.STORE, step.text(), step.kind() == Kind.ADDS_TASK, ""));
@@ -90,8 +93,7 @@ public final class LibraryCalls {
       case LOCKS -> locksOf(me).add(step);
       case UNLOCKS -> locksOf(me).removeIf(lock -> lock.subject().equals(step.subject()));
       case RETURNS -> threads.step("returns");
-      case RUNS_TASK, COMPLETES_TASK, RETRIES_TASK, POSTPONES_TASK, DEAD_LETTERS_TASK ->
-          workers.wake();
+
       default -> {}
     }
   }
@@ -103,7 +105,8 @@ public final class LibraryCalls {
   /** Takes note of a library's own thread, whose statements are no steps until it finds work. */
   public void addThread(Runner thread) {
     thread.inLibraryCall = true;
-    thread.storeWritesAtStart = workers.writes();
+    ofTasks.addThread(thread);
+    ofEntries.addThread(thread);
   }
 
   /** Precedes a statement of a library, and returns whether it begins a call and so was a step. */
@@ -111,7 +114,7 @@ public final class LibraryCalls {
     Runner me = threads.me();
     if (me.inLibraryCall) {
       threads.atomically(threads::enter);
-      threads.resources().beforeStep();
+
       return false;
     }
     threads.step(label);
@@ -176,9 +179,9 @@ public final class LibraryCalls {
     return List.copyOf(exposed);
   }
 
-  /** Returns the workers that poll the stores. */
-  public IdleWorkers workers() {
-    return workers;
+  /** Returns the workers that poll this data. */
+  public IdleWorkers workers(Polled data) {
+    return data == Polled.TASKS ? ofTasks : ofEntries;
   }
 
   /** Sets what receives the records of outboxes, and says whether it has acknowledged each. */

@@ -68,8 +68,8 @@ public final class Runner {
   /** Whether a statement of Synod's libraries would continue a call, and so be no step. */
   boolean inLibraryCall;
 
-  /** How many writes to the libraries' stores preceded the start of this thread. */
-  long storeWritesAtStart;
+  /** Whether it is a worker that polls a store of Synod's libraries. */
+  boolean polls;
 
   /** The deadline of the latest wait that has timed out, or zero. */
   long dueAt;
@@ -119,6 +119,11 @@ public final class Runner {
   /** Returns whether the code under test created the thread. */
   public boolean isAdopted() {
     return adopted;
+  }
+
+  /** Returns whether it polls a store of Synod's libraries. A poll may look like a write. */
+  public boolean polls() {
+    return polls;
   }
 
   /** Returns who waits for the thread. */

@@ -10,6 +10,8 @@ import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.patterns.call.Calls;
+import dev.synod.patterns.call.DeadlineExceededException;
+import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.store.CoordinationStore;
@@ -101,12 +103,19 @@ class RunHostTest {
   }
 
   @Test
-  void callsThatWereBuiltOutsideTheRunAreAnError() {
+  void callsThatWereBuiltOutsideTheRunUseItsClock() {
     Calls calls = Calls.to("stock").build();
 
-    assertThatThrownBy(() -> WITHOUT_FAULTS.run(run -> calls.once(() -> hang(run))))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("built outside the simulation");
+    WITHOUT_FAULTS.run(
+        run -> assertThrows(DeadlineExceededException.class, () -> calls.once(() -> hang(run))));
+  }
+
+  @Test
+  void deadlinesThatWereObtainedOutsideTheRunAreAnError() {
+    Deadlines deadlines = Deadlines.ofJvm();
+
+    assertThatThrownBy(() -> WITHOUT_FAULTS.run(run -> deadlines.within(MINUTE, () -> hang(run))))
+        .hasMessageContaining("obtained outside the simulation");
   }
 
   private static boolean hang(SimulatedRun run) throws InterruptedException {

@@ -29,15 +29,20 @@ public record IdempotencyKey(String name, boolean certain) {
 
   private static final String ANNOTATION = "dev.synod.spring.idempotency.Idempotent";
 
+  /** Returns the header from which an {@code @Idempotent} endpoint takes its key. */
+  public static Optional<String> headerOf(Method handler) {
+    return expressionOf(handler).filter(String::isEmpty).map(none -> "Idempotency-Key");
+  }
+
+  private static Optional<String> expressionOf(Method method) {
+    return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+        .get(ANNOTATION)
+        .getValue("key", String.class);
+  }
+
   static Optional<IdempotencyKey> find(
       String operation, List<Call.Field> fields, @Nullable Method method) {
-    String expression =
-        method == null
-            ? ""
-            : MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-                .get(ANNOTATION)
-                .getValue("key", String.class)
-                .orElse("");
+    String expression = method == null ? "" : expressionOf(method).orElse("");
     if (!expression.isEmpty()) {
       return Optional.of(new IdempotencyKey(expression, true));
     }

@@ -42,7 +42,10 @@ record Attempt(
   boolean changedRows() {
     boolean unattended = route.bean().isPresent() && route.bypassed().isEmpty();
     return succeeded()
-        && (!inserted.isEmpty() || !updated.isEmpty() || (unattended && response.hasEffects()));
+        && (!inserted.isEmpty()
+            || !updated.isEmpty()
+            || response.changesTasks()
+            || (unattended && response.hasEffects()));
   }
 
   Recorded recorded() {

@@ -53,6 +53,7 @@ final class KnownRows {
       for (Dump.Table table : dump.tables()) {
         if (!Disposable.isMigrationHistory(table.name())
             && !table.isCounter()
+            && !table.isOfLibrary()
             && !table.equals(tables.put(table.name(), table))) {
           references.put(table.name(), dump.references(table));
           List<StoredRow> all =

@@ -120,7 +120,8 @@ final class LiveApplication {
     if (overdue || denied.getOrDefault(route, Map.of()).size() >= MOST_DENIALS) {
       givenUp.put(route, attempt);
     }
-    written |= overdue;
+    // A recording does not show the statements of Synod's libraries, which may have kept a key.
+    written |= overdue || tablesOf(state).values().stream().anyMatch(Dump.Table::isOfLibrary);
     return attempt;
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.junit.hunt.generate;
 
+import dev.synod.junit.hunt.call.IdempotencyKey;
 import dev.synod.junit.hunt.generate.KnownRows.Referent;
 import dev.synod.junit.hunt.generate.Shape.Property;
 import dev.synod.junit.hunt.result.Operation.Input;
@@ -119,6 +120,17 @@ final class RequestDraft {
       }
     }
     addHeaders(headers);
+    route
+        .handler()
+        .filter(any -> route.bean().isEmpty())
+        .flatMap(IdempotencyKey::headerOf)
+        .ifPresent(this::addKey);
+  }
+
+  /** Each request gets a new key, because the application would replay or refuse a used one. */
+  private void addKey(String header) {
+    inputs.removeIf(each -> each.source() == Source.HEADER && each.name().equalsIgnoreCase(header));
+    inputs.add(new Input(Source.HEADER, header, UUID.randomUUID().toString()));
   }
 
   /** A filter may demand a header, or reject a made-up value of a header that is optional. */

@@ -76,6 +76,10 @@ public record Response(
     return recorded == null ? RowUse.NONE : recorded.rows();
   }
 
+  boolean changesTasks() {
+    return recorded != null && !recorded.partners().queues().isEmpty();
+  }
+
   boolean hasEffects() {
     return recorded != null && recorded.partners().hasEffects();
   }

@@ -53,6 +53,7 @@ public final class Planner {
 
     if (Traits.writes(call)) {
       addAlone(call);
+      addDistinct(call);
       for (Recorded other : writers.values()) {
         addAcrossTests(other, call);
       }
@@ -108,16 +109,21 @@ public final class Planner {
     return fresh;
   }
 
+  /** Adds the trials of two calls that differ only in their key, or in an ID beside the key. */
+  private void addDistinct(Recorded recorded) {
+    String path = Traits.path(recorded);
+    RetryKeys.withOtherId(recorded)
+        .map(other -> Scripts.distinctMessages(recorded, other))
+        .ifPresent(script -> offer("other ID " + path, Priority.REPETITION, script, true));
+    RetryKeys.withOtherKey(recorded)
+        .map(other -> Scripts.race(recorded, recorded, other, List.of(List.of(other))))
+        .ifPresent(script -> offer("other key " + path, Priority.REPETITION, script, false));
+  }
+
   private void addAlone(Recorded recorded) {
     String path = Traits.path(recorded);
     Call call = recorded.call();
-    RetryKeys.withOtherId(recorded)
-        .ifPresent(other ->
-            offer(
-                "distinct " + path,
-                Priority.REPETITION,
-                Scripts.distinctMessages(recorded, other),
-                true));
+
     if (call instanceof ListenerCall message) {
       if (message.obstacle().isEmpty()) {
         offer(

@@ -8,7 +8,9 @@ import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.outcome.KeyNames;
 import dev.synod.junit.outcome.Words;
+import dev.synod.patterns.host.LibraryStep;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -52,6 +54,16 @@ final class RetryKeys {
     } catch (Uncopyable rejected) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the request with another key, if Synod's library has claimed its key. */
+  static Optional<Call> withOtherKey(Recorded recorded) {
+    return recorded.partners().steps().stream()
+        .filter(step ->
+            step.kind() == LibraryStep.Kind.CLAIMS_KEY && recorded.call() instanceof EndpointCall)
+        .findFirst()
+        .map(claim -> recorded.call().replacing(Map.of(claim.id(), neighborOf(claim.id()))))
+        .filter(other -> !other.fields().equals(recorded.call().fields()));
   }
 
   /** Replaces the last character with a digit, which keeps a number or a UUID valid. */

@@ -4,6 +4,7 @@ import static dev.synod.patterns.host.Deadlines.earliest;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.LibraryStep;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.observation.TaskEvent;
@@ -56,6 +57,10 @@ final class Dispatcher {
   private volatile long stopDeadline;
   private volatile boolean interruptedAny;
   private long searchAt;
+
+  /** When a search can find work, unless the queue changes before. */
+  private long workAt;
+
   private long pauseNanos;
   private int failures;
 
@@ -78,6 +83,7 @@ final class Dispatcher {
     this.held = new HeldTasks(delivery, shared, wake::raise);
     this.cleanUp = new CleanUp(runtime, delivery.queue(), delivery.options().retention());
     this.searchAt = host.nanoTime();
+    this.workAt = searchAt;
     this.pauseNanos = delivery.options().pollInterval().toNanos();
     this.lookout = shared.lookout();
     this.permits = shared.permits();
@@ -143,7 +149,7 @@ final class Dispatcher {
           }
           followOutlook();
           poll();
-          wake.awaitUntil(held.nextReport(nextWake()));
+          awaitWork();
         } catch (RuntimeException | Error failure) { // The cause may be fixed later.
           if (failure instanceof StoreException store && store.isClosed()) {
             return;
@@ -163,6 +169,16 @@ final class Dispatcher {
         watch.close();
       }
     }
+  }
+
+  private void awaitWork() throws InterruptedException {
+    long pollAt = held.nextReport(nextWake());
+
+    SimulationHook.awaitPoll(
+        wake,
+        SimulationHook.Polled.TASKS,
+        pollAt,
+        () -> stopping || failures > 0 || held.hasSkipped() ? pollAt : held.nextReport(workAt));
   }
 
   private Scope joinPermits() {
@@ -228,6 +244,7 @@ final class Dispatcher {
     if (news != null) {
       long now = host.nanoTime();
       news.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+      workAt = earliest(workAt, searchAt);
       Duration retention = delivery.options().retention();
       expired = news.oldestFinished().filter(age -> age.compareTo(retention) >= 0).isPresent();
     }
@@ -246,6 +263,7 @@ final class Dispatcher {
       lookout.remove(watcher);
       // Without room, the next search follows the end of an attempt.
       searchAt = sent + delivery.options().pollInterval().toNanos();
+      workAt = searchAt;
     }
     if (limit == 0 && report.settlements().isEmpty() && report.renewals().isEmpty()) {
       return;
@@ -302,6 +320,8 @@ final class Dispatcher {
       searchAt = now;
     }
     response.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+    boolean sawAll = request.from() == 0 && response.claimed().size() < request.limit();
+    workAt = sawAll ? now + response.nextDue().map(Duration::toNanos).orElse(IDLE_NANOS) : searchAt;
   }
 
   private void tell(Poll request, Poll.Response response) {
@@ -312,6 +332,7 @@ final class Dispatcher {
       if (response.skipped().contains(settlement)) {
         continue;
       }
+      report(settlement, certain && response.lost().contains(settlement.lease()));
       if (certain && response.lost().contains(settlement.lease())) {
         if (settlement instanceof Settlement.Completed) {
           runtime.observer().happened(new TaskEvent.LeaseLost(queue, settlement.lease().id()));
@@ -319,6 +340,17 @@ final class Dispatcher {
       } else if (settlement instanceof Settlement.Dead(var lease, var blocks, var reason)) {
         runtime.observer().happened(new TaskEvent.DeadLettered(queue, lease.id(), blocks, reason));
       }
+    }
+  }
+
+  private void report(Settlement settlement, boolean lost) {
+    String queue = delivery.queue();
+    String id = settlement.lease().id();
+    switch (lost ? new Settlement.Postponed(settlement.lease(), Duration.ZERO) : settlement) {
+      case Settlement.Completed completed -> LibraryStep.Kind.COMPLETES_TASK.report(queue, id);
+      case Settlement.Retry retry -> LibraryStep.Kind.RETRIES_TASK.report(queue, id, retry.delay());
+      case Settlement.Postponed postponed -> LibraryStep.Kind.POSTPONES_TASK.report(queue, id);
+      case Settlement.Dead dead -> LibraryStep.Kind.DEAD_LETTERS_TASK.report(queue, id);
     }
   }
 }

@@ -53,6 +53,7 @@ public final class Planner {
 
     if (Traits.writes(call)) {
       addAlone(call);
+      addDistinct(call);
       for (Recorded other : writers.values()) {
         addAcrossTests(other, call);
       }
@@ -108,9 +109,21 @@ public final class Planner {
     return fresh;
   }
 
+  /** Adds the trials of two calls that differ only in their key, or in an ID beside the key. */
+  private void addDistinct(Recorded recorded) {
+    String path = Traits.path(recorded);
+    RetryKeys.withOtherId(recorded)
+        .map(other -> Scripts.distinctMessages(recorded, other))
+        .ifPresent(script -> offer("other ID " + path, Priority.REPETITION, script, true));
+    RetryKeys.withOtherKey(recorded)
+        .map(other -> Scripts.race(recorded, recorded, other, List.of(List.of(other))))
+        .ifPresent(script -> offer("other key " + path, Priority.REPETITION, script, false));
+  }
+
   private void addAlone(Recorded recorded) {
     String path = Traits.path(recorded);
     Call call = recorded.call();
+
     if (call instanceof ListenerCall message) {
       if (message.obstacle().isEmpty()) {
         offer(
@@ -139,11 +152,16 @@ public final class Planner {
       }
     } else if (call.idempotencyKey().filter(key -> key.certain()).isEmpty()) {
       offer("twice " + path, Priority.REPETITION, twice, false);
+      Scripts.expiry(recorded)
+          .ifPresent(
+              each -> offer("expiry " + path, Priority.REPETITION_ON_TWO_INSTANCES, each, false));
     }
     // Whether an event survives a crash depends on its publisher, for which the test stands in.
     if (!Traits.isPublishedEvent(recorded)) {
       Priority priority =
-          recorded.writes().size() > 1 ? Priority.FAULT_BETWEEN_WRITES : Priority.FAULT;
+          recorded.writes().size() + recorded.partners().queues().size() > 1
+              ? Priority.FAULT_BETWEEN_WRITES
+              : Priority.FAULT;
       offer("fault " + path, priority, Scripts.crash(recorded), false);
     }
   }

@@ -284,6 +284,21 @@ public enum FaultKind {
       "The work of a request is neither complete nor undone.",
       Trigger.FAILURE,
       Repairs.before(Repairs.DELIVERY, Repair.ONE_TRANSACTION)),
+  UNRESOLVED_REQUEST(
+      "unresolved request",
+      "A request that runs at most once is interrupted, and waits for an operator.",
+      Trigger.FAILURE,
+      Repairs.before(Repairs.DELIVERY, Repair.IDEMPOTENT_ENDPOINT)),
+  SKIPPED_JOB(
+      "interrupted job",
+      "A job on one instance is interrupted, and no instance repeats its run.",
+      Trigger.FAILURE,
+      List.of(Repair.RECURRING_TASK, Repair.CLAIM_ROWS)),
+  BROAD_KEY(
+      "idempotency key is too broad",
+      "Different messages have one key, so all but the first are skipped.",
+      Trigger.ALWAYS,
+      List.of(Repair.IDEMPOTENT_LISTENER)),
   REPEATED_REQUEST(
       "request takes effect twice",
       "A request that is repeated with its idempotency key does not have the result of one "

@@ -113,8 +113,9 @@ public enum Repair {
       "the lock must last longer than a transaction",
       """
       Add a column "fence BIGINT DEFAULT 0 NOT NULL". Inside the lock, begin each transaction with
-      new FenceColumn(table, idColumn, "fence", observer).admit(connection, id, handle.token()),
-      which rejects a holder whose lease has expired. Read and write in that transaction.
+      new FenceColumn(table, idColumn, "fence", Observer.none()).admit(connection, id,
+      handle.token()), which rejects a holder whose lease has expired. Read and write in that
+      transaction.
       """,
       Fact.JPA,
       Fact.SQL,

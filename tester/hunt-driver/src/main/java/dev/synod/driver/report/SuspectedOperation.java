@@ -26,6 +26,17 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
 
   static SuspectedOperation of(FaultKind fault, Caller caller, HuntResult result) {
     EntryPoint entry = caller.entry();
+    if (isHandler(entry)) {
+      return new SuspectedOperation(
+          fault,
+          caller,
+          Stream.concat(
+                  Stream.of(entry.name()),
+                  result.all(Entry.Notified.class).stream()
+                      .filter(each -> each.listener().equals(entry.name()))
+                      .map(Entry.Notified::operation))
+              .toList());
+    }
     // Of several overloads, the entry point is the one whose body follows its declaration.
     Optional<Place> handler =
         result.declared().stream()
@@ -56,6 +67,12 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
     return new SuspectedOperation(fault, caller, Stream.concat(own, direct).toList());
   }
 
+  /** A handler runs in the trials of the operations that add its work. */
+  private static boolean isHandler(EntryPoint entry) {
+    return List.of(EntryPoint.Kind.TASK, EntryPoint.Kind.STEP, EntryPoint.Kind.COMPENSATION)
+        .contains(entry.kind());
+  }
+
   boolean isTestedBy(Trial trial) {
     return hasTrigger(trial) && !Collections.disjoint(names, trial.operations());
   }
@@ -71,7 +88,12 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
     // The two attempts of a request overlap, but those of a listener do not.
     boolean sequential =
         trial.kind() == Trial.Kind.RETRY && caller.entry().kind() == EntryPoint.Kind.LISTENER;
-    return Verification.trialsFor(fault).contains(trial.kind())
+    // A crash makes a queue run its handler again.
+    boolean redelivers =
+        trial.kind() == Trial.Kind.CRASH
+            && fault.trigger() == FaultKind.Trigger.REDELIVERY
+            && caller.entry().kind() != EntryPoint.Kind.LISTENER;
+    return (redelivers || Verification.trialsFor(fault).contains(trial.kind()))
         && !(sequential && fault.trigger() == FaultKind.Trigger.RACE)
         && (fault != FaultKind.JOB_ON_EVERY_REPLICA || names.containsAll(trial.operations()));
   }

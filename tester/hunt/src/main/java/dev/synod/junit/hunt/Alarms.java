@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the failures and doubts of one trial into results, without the recorded secrets. */
 final class Alarms {
@@ -49,7 +50,7 @@ final class Alarms {
     Symptom symptom = deviation.symptom();
     Account account = evidence.account();
     boolean repeatsJob = script.isOneOccurrence() && symptom == Symptom.REPEATED_REQUEST;
-    Account.Cause cause = repeatsJob ? REPEATED_JOB : account.cause();
+    Account.Cause cause = repeatsJob ? REPEATED_JOB : causeOf(symptom, account);
     String ofCalls =
         script.doubt().isEmpty() ? HarmlessCauses.of(script, evidence).orElse("") : script.doubt();
     String doubt = ofCalls.isEmpty() ? gaps.doubt(evidence).orElse("") : ofCalls;
@@ -108,6 +109,19 @@ final class Alarms {
         false,
         List.of(),
         conditions());
+  }
+
+  /** The result of a library says more about the cause than the order of the steps does. */
+  private static Account.@Nullable Cause causeOf(Symptom symptom, Account account) {
+    Advice advice =
+        switch (symptom) {
+          case UNRESOLVED_REQUEST -> Advice.of(FaultKind.UNRESOLVED_REQUEST, Fact.STARTER);
+          case SKIPPED_JOB -> Advice.of(FaultKind.SKIPPED_JOB, Fact.STARTER, Fact.JOB);
+          case BROAD_KEY -> Advice.of(FaultKind.BROAD_KEY, Fact.STARTER, Fact.LISTENER, Fact.ROWS);
+          case EXPIRED_LEASE -> Advice.of(FaultKind.EXPIRED_LEASE, Fact.STARTER);
+          default -> null;
+        };
+    return advice == null ? account.cause() : new Account.Cause(advice, symptom.summary() + ".");
   }
 
   private List<String> conditions() {

@@ -34,7 +34,7 @@ record DurableWork(Interpreter interpreter, Call call, LibraryCall row) {
     if (row.action() == Action.HANDLER && count > (row.has(Trait.NAMING) ? 2 : 0)) {
       handOver(EntryPoint.Kind.TASK, "task " + queue.name(), queue, call.arguments().getLast());
     } else if (!row.has(Trait.NAMING)) {
-      String step = queue.name() + "/" + call.argument(0).text();
+      String step = call.argument(0).text() + " of saga " + queue.name();
       handOver(EntryPoint.Kind.STEP, "step " + step, queue, call.argument(1));
       if (count > 2) {
         handOver(EntryPoint.Kind.COMPENSATION, "compensation " + step, queue, call.argument(2));

@@ -17,10 +17,17 @@ public final class FailoverNeed {
   /**
    * Returns why a configuration that is reserved for automatic failover is not offered, or null if
    * it is. A team that names this configuration, as opposed to its engine, keeps it.
+   *
+   * @param system all data classes; a class may share a cluster that another needs
    */
   public static @Nullable String lacks(
-      EngineConfiguration engine, DataClass data, EnginePreferences preferences) {
-    if (engine.onlyForFailover() == null || !(isOnlyPreferred(data) || allowsOperator(data))) {
+      EngineConfiguration engine,
+      DataClass data,
+      List<DataClass> system,
+      EnginePreferences preferences) {
+    if (engine.onlyForFailover() == null
+        || !(isOnlyPreferred(data)
+            || (allowsOperator(data) && system.stream().noneMatch(FailoverNeed::isRequired)))) {
       return null;
     }
     boolean named =
@@ -45,5 +52,12 @@ public final class FailoverNeed {
         && ClassRequirements.shortestPause(data) >= FullBackup.OPERATOR_SECONDS
         && (failures == null || failures <= 1)
         && (data.slo() == null || data.slo().availability() == null);
+  }
+
+  private static boolean isRequired(DataClass data) {
+    return !allowsOperator(data)
+        && (ClassRequirements.rto(data).zone() != null
+            || ClassRequirements.rto(data).region() != null
+            || (data.slo() != null && data.slo().availability() != null));
   }
 }

@@ -462,7 +462,10 @@ public final class PlacementSearch {
     if (lacks == null && !preferences.runs(engine) && needs.data().engine() == null) {
       lacks = DurationFit.lacksQueries(engine, needs.data());
     }
-    lacks = lacks != null ? lacks : FailoverNeed.lacks(engine, needs.data(), preferences);
+    lacks =
+        lacks != null
+            ? lacks
+            : FailoverNeed.lacks(engine, needs.data(), requirements.dataClasses(), preferences);
     return lacks != null
         ? lacks
         : TransactionFit.lacks(engine, needs.data(), requirements.transactions());

@@ -89,5 +89,15 @@
       <groupId>dev.synod</groupId>
       <artifactId>synod-testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-hunt</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,8 +1,10 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.host.SimulationHook;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,9 +41,19 @@ final class RunIds {
     }
   }
 
+  /** The IDs in a simulated process, whose steps must not depend on the garbage collector. */
+  private static final class Simulated {
+    final IdentityHashMap<Task, String> ids = new IdentityHashMap<>();
+  }
+
   private RunIds() {}
 
   static void register(Task task, String id) {
+    SimulationHook.ProcessHost process = SimulationHook.current();
+    if (process != null) {
+      process.singleton(Simulated.class, Simulated::new).ids.put(task, id);
+      return;
+    }
     for (var gone = UNREACHABLE.poll(); gone instanceof Instance it; gone = UNREACHABLE.poll()) {
       IDS.remove(it);
     }
@@ -49,6 +61,10 @@ final class RunIds {
   }
 
   static Optional<String> of(Task task) {
+    SimulationHook.ProcessHost process = SimulationHook.current();
+    if (process != null) {
+      return Optional.ofNullable(process.singleton(Simulated.class, Simulated::new).ids.get(task));
+    }
     try {
       return Optional.ofNullable(IDS.get(new Instance(task, null)));
     } finally {

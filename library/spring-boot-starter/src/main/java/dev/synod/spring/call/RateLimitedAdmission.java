@@ -2,6 +2,8 @@ package dev.synod.spring.call;
 
 import dev.synod.patterns.call.Admission;
 import dev.synod.patterns.call.CallRefusedException;
+import dev.synod.patterns.host.Host;
+import dev.synod.patterns.host.JvmHost;
 import dev.synod.patterns.limit.Rate;
 import dev.synod.patterns.limit.SharedRateLimit;
 import dev.synod.patterns.store.StoreException;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 record RateLimitedAdmission(String service, SharedRateLimit permits, @Nullable Admission bulkhead)
     implements Admission {
 
+  /** The clock of the deadlines, which a simulation replaces. */
+  private static final Host CLOCK = new JvmHost();
+
   /** Returns a rate with the burst allowance of {@link Rate#perSecond}. */
   static Rate rate(int calls, Duration period) {
     return new Rate(calls, period, Math.max(2, 500L * calls / Math.max(1, period.toMillis())));
@@ -28,7 +33,7 @@ record RateLimitedAdmission(String service, SharedRateLimit permits, @Nullable A
     boolean admitted = false;
     try {
       // The other half of the time is for the attempt, whose outcome a timeout would leave unknown.
-      admitted = permits.acquire(Duration.ofNanos(Math.max(0, deadline - System.nanoTime()) / 2));
+      admitted = permits.acquire(Duration.ofNanos(Math.max(0, deadline - CLOCK.nanoTime()) / 2));
     } catch (StoreException failure) {
       throw new CallRefusedException(
           "the rate limit of %s is unavailable: %s".formatted(service, failure.getMessage()));

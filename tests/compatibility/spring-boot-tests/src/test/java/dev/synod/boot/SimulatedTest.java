@@ -7,12 +7,15 @@ import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.spring.Instance;
 import dev.synod.junit.spring.Instances;
 import dev.synod.junit.spring.Simulated;
+import dev.synod.junit.spring.messaging.SimulatedMessages;
+import dev.synod.kafka.KafkaOutbox;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.task.Tasks;
 import dev.synod.testing.Large;
 import java.time.Duration;
 import java.util.UUID;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -85,5 +88,18 @@ class SimulatedTest {
     run.settle(Duration.ofSeconds(35));
     assertThat(stock.items("task").size())
         .isBetween(add.succeeded() ? 1 : 0, add.mayHaveSucceeded() ? 1 : 0);
+  }
+
+  @Test
+  @Simulated(seeds = 1, faultLimit = 0)
+  void theOutboxSendsToTheSimulatedBroker(
+      SimulatedRun run,
+      @Autowired KafkaOutbox<String, Long> outbox,
+      @Autowired SimulatedMessages messages)
+      throws Exception {
+    run.request("send", () -> outbox.send("1", new ProducerRecord<>("weights", "hat", 7L)));
+    run.joinTasks(Duration.ofMinutes(1));
+
+    assertThat(messages.sent("weights")).hasSize(1);
   }
 }

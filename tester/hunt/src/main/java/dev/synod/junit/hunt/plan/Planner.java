@@ -109,15 +109,20 @@ public final class Planner {
     return fresh;
   }
 
-  /** Adds the trials of two calls that differ only in their key, or in an ID beside the key. */
+  /** Adds the trials of a call with its {@link Neighbors}. */
   private void addDistinct(Recorded recorded) {
     String path = Traits.path(recorded);
-    RetryKeys.withOtherId(recorded)
+    Neighbors.withOtherId(recorded)
         .map(other -> Scripts.distinctMessages(recorded, other))
         .ifPresent(script -> offer("other ID " + path, Priority.REPETITION, script, true));
-    RetryKeys.withOtherKey(recorded)
+    Neighbors.withOtherKey(recorded)
         .map(other -> Scripts.race(recorded, recorded, other, List.of(List.of(other))))
         .ifPresent(script -> offer("other key " + path, Priority.REPETITION, script, false));
+    int number = 0;
+    for (Call other : Neighbors.withOtherLock(recorded)) {
+      Script race = Scripts.race(recorded, recorded, other, List.of(List.of(other)));
+      offer("other lock " + ++number + " " + path, Priority.UPDATERS, race, true);
+    }
   }
 
   private void addAlone(Recorded recorded) {

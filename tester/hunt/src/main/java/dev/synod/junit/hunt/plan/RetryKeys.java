@@ -1,19 +1,12 @@
 package dev.synod.junit.hunt.plan;
 
 import dev.synod.junit.hunt.call.Call;
-import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.IdempotencyKey;
 import dev.synod.junit.hunt.call.Recorded;
-import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.jdbc.Dump;
-import dev.synod.junit.outcome.KeyNames;
 import dev.synod.junit.outcome.Words;
-import dev.synod.patterns.host.LibraryStep;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Tells from the rows whether a field such as {@code requestId} may be an idempotency key. */
 final class RetryKeys {
@@ -27,48 +20,6 @@ final class RetryKeys {
         .idempotencyKey()
         .filter(key -> key.certain() || !isRefuted(key, recorded))
         .isPresent();
-  }
-
-  /**
-   * Returns the call with another ID, if it has an ID that its {@code @Idempotent} key leaves out.
-   */
-  static Optional<Call> withOtherId(Recorded recorded) {
-    Call call = recorded.call();
-    boolean leavesOutId =
-        !(call instanceof EndpointCall)
-            && call.idempotencyKey()
-                .filter(key ->
-                    key.certain()
-                        && Stream.of(key.name().split("[^\\w-]+"))
-                            .noneMatch(KeyNames::identifiesMessage))
-                .isPresent();
-    try {
-      return Optional.of(call)
-          .filter(any -> leavesOutId)
-          .map(same ->
-              same.with(field ->
-                  KeyNames.identifiesMessage(field.name())
-                      ? neighborOf(field.value())
-                      : field.value()))
-          .filter(other -> !other.fields().equals(call.fields()));
-    } catch (Uncopyable rejected) {
-      return Optional.empty();
-    }
-  }
-
-  /** Returns the request with another key, if Synod's library has claimed its key. */
-  static Optional<Call> withOtherKey(Recorded recorded) {
-    return recorded.partners().steps().stream()
-        .filter(step ->
-            step.kind() == LibraryStep.Kind.CLAIMS_KEY && recorded.call() instanceof EndpointCall)
-        .findFirst()
-        .map(claim -> recorded.call().replacing(Map.of(claim.id(), neighborOf(claim.id()))))
-        .filter(other -> !other.fields().equals(recorded.call().fields()));
-  }
-
-  /** Replaces the last character with a digit, which keeps a number or a UUID valid. */
-  private static String neighborOf(String id) {
-    return id.replaceFirst(".$", id.endsWith("1") ? "2" : "1");
   }
 
   private static boolean isRefuted(IdempotencyKey key, Recorded recorded) {

@@ -7,8 +7,11 @@ import dev.synod.junit.hunt.call.HttpContent;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.partner.Partners;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.spring.http.RecordedExchange;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +29,20 @@ class PlannerTest {
     assertThat(racesOfUpdates("status=paid", "status=canceled")).isEqualTo(2);
     assertThat(racesOfUpdates("to={\"ok\":true}", "to={\"ok\":false}")).isEqualTo(2);
     assertThat(racesOfUpdates("id=1&approved=true", "id=2&approved=true")).isEqualTo(1);
+  }
+
+  @Test
+  void aReservationExcusesARaceButNoCrash() {
+    URI uri = URI.create("http://partner.test/reservations");
+    Partners partners =
+        new Partners(List.of(new RecordedExchange("POST", uri, "", 200, Map.of(), "")), List.of());
+    EndpointCall call = new EndpointCall("/trips", "/trips", null, null, null, null, Set.of());
+    Recorded trip =
+        new Recorded(
+            "test", call, Reply.of(200, ""), List.of(), Set.of(), Set.of(), null, partners, false);
+
+    assertThat(Scripts.race(trip, trip, call, List.of()).doubt()).contains("reservation");
+    assertThat(Scripts.crash(trip).doubt()).isEmpty();
   }
 
   private static long racesOfUpdates(String... queries) {

@@ -202,7 +202,7 @@ public enum FaultKind {
       "work continues after a lease or timeout has expired",
       "A paused holder writes after another has acquired the lock.",
       Trigger.RACE,
-      List.of(Repair.REPLACE_LOCK, Repair.FENCING_TOKEN)),
+      List.of(Repair.REPLACE_LOCK, Repair.DISTRIBUTED_LOCK)),
   STALE_CACHE(
       "stale cache entry",
       "A reader stores an old value after the eviction.",

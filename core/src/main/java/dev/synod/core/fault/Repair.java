@@ -98,24 +98,14 @@ public enum Repair {
       Fact.JPA,
       Fact.SQL),
   DISTRIBUTED_LOCK(
-      "the starter's DistributedLock",
-      "",
-      """
-      Inject DistributedLock. In a @Transactional method, put every read and write inside
-      lock.run("table/" + id, handle -> ...), which holds the lock until the commit. The name must
-      identify the contested row or value, and be the same in every operation that changes it.
-      """,
-      Fact.JPA,
-      Fact.SQL,
-      Fact.STARTER),
-  FENCING_TOKEN(
-      "a fencing token",
+      "the starter's DistributedLock with a fence",
       "the lock must last longer than a transaction",
       """
-      Add a column "fence BIGINT DEFAULT 0 NOT NULL". Inside the lock, begin each transaction with
-      new FenceColumn(table, idColumn, "fence", Observer.none()).admit(connection, id,
-      handle.token()), which rejects a holder whose lease has expired. Read and write in that
-      transaction.
+      Inject DistributedLock, and do the work inside lock.run("table/" + id, handle -> ...), with
+      the same name in every operation on that row. A lease can expire, so add a column "fence
+      BIGINT DEFAULT 0 NOT NULL" to the row. Begin each transaction with new FenceColumn(table,
+      idColumn, "fence", Observer.none()).admit(connection, id, handle.token()), and then read and
+      write.
       """,
       Fact.JPA,
       Fact.SQL,

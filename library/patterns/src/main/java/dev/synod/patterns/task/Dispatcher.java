@@ -17,6 +17,7 @@ import dev.synod.patterns.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,12 @@ final class Dispatcher {
 
   /** When a search can find work, unless the queue changes before. */
   private long workAt;
+
+  /**
+   * When the leases end that were held at the previous search; empty once a search has followed
+   * that time.
+   */
+  private OptionalLong leasesEndAt = OptionalLong.empty();
 
   private long pauseNanos;
   private int failures;
@@ -322,6 +329,13 @@ final class Dispatcher {
     response.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
     boolean sawAll = request.from() == 0 && response.claimed().size() < request.limit();
     workAt = sawAll ? now + response.nextDue().map(Duration::toNanos).orElse(IDLE_NANOS) : searchAt;
+    // A store need not report the end of another worker's lease, so one more search follows it.
+    boolean leasesEnded = leasesEndAt.isPresent() && sent - leasesEndAt.getAsLong() >= 0;
+    leasesEndAt =
+        leasesEnded
+            ? OptionalLong.empty()
+            : OptionalLong.of(now + request.lease().toNanos() + interval);
+    workAt = earliest(workAt, leasesEndAt.orElse(workAt));
   }
 
   private void tell(Poll request, Poll.Response response) {

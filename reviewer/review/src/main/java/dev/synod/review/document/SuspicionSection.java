@@ -81,8 +81,6 @@ record SuspicionSection(List<Suspicion> suspicions, boolean details, boolean ofC
     lines.add(new Detail("Fix", suspicion.advice().fix()));
     if (details) {
       suspicion.advice().otherFixes().forEach(each -> lines.add(new Detail("Or", each)));
-    } else if (!suspicion.advice().alternatives().isEmpty()) {
-      lines.add(new Detail("Or (see --details)", suspicion.advice().otherTitles()));
     }
     Stream.of(
             new Detail(

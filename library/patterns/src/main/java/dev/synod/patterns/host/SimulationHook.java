@@ -2,9 +2,7 @@ package dev.synod.patterns.host;
 
 import dev.synod.patterns.api.Internal;
 import java.text.MessageFormat;
-import java.util.IdentityHashMap;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.Consumer;
@@ -72,25 +70,19 @@ public final class SimulationHook {
       return Optional.empty();
     }
 
-    /** Returns this process's counterpart of an object that holds readings of the real clock. */
+    /**
+     * Returns what this process keeps for an object, such as a copy that is on the simulated clock.
+     * Objects are compared by identity.
+     */
     @Internal
-    default <T> T counterpart(T original, Class<T> type, Supplier<T> create) {
-      IdentityHashMap<Object, Object> known =
-          singleton(Counterparts.class, Counterparts::new).byOriginal;
-      if (!known.containsKey(original)) {
-        known.putIfAbsent(original, create.get());
-      }
-      return type.cast(Objects.requireNonNull(known.get(original)));
+    default <T> T counterpart(Object original, Class<T> type, Supplier<T> create) {
+      throw uncontrolled("this host keeps no " + type.getSimpleName());
     }
   }
 
   private static volatile @Nullable Supplier<@Nullable ProcessHost> hosts;
 
   private static volatile @Nullable Consumer<LibraryStep> recorder;
-
-  private static final class Counterparts {
-    final IdentityHashMap<Object, Object> byOriginal = new IdentityHashMap<>();
-  }
 
   private SimulationHook() {}
 

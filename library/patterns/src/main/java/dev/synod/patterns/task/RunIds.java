@@ -4,7 +4,6 @@ import dev.synod.patterns.host.SimulationHook;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,17 +40,14 @@ final class RunIds {
     }
   }
 
-  /** The IDs in a simulated process, whose steps must not depend on the garbage collector. */
-  private static final class Simulated {
-    final IdentityHashMap<Task, String> ids = new IdentityHashMap<>();
-  }
-
   private RunIds() {}
 
   static void register(Task task, String id) {
     SimulationHook.ProcessHost process = SimulationHook.current();
     if (process != null) {
-      process.singleton(Simulated.class, Simulated::new).ids.put(task, id);
+
+      // The steps of a simulated run must not depend on the garbage collector.
+      process.counterpart(task, String.class, () -> id);
       return;
     }
     for (var gone = UNREACHABLE.poll(); gone instanceof Instance it; gone = UNREACHABLE.poll()) {
@@ -63,7 +59,8 @@ final class RunIds {
   static Optional<String> of(Task task) {
     SimulationHook.ProcessHost process = SimulationHook.current();
     if (process != null) {
-      return Optional.ofNullable(process.singleton(Simulated.class, Simulated::new).ids.get(task));
+      return Optional.of(process.counterpart(task, String.class, () -> ""))
+          .filter(id -> !id.isEmpty());
     }
     try {
       return Optional.ofNullable(IDS.get(new Instance(task, null)));

@@ -4,6 +4,7 @@ import dev.synod.junit.run.Node;
 import dev.synod.junit.run.RunThreads;
 import dev.synod.simulator.random.Prng;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -15,7 +16,7 @@ final class ProcessMemory {
   private record ByProcess(Map<String, ProcessMemory> memories) {}
 
   private final Prng random;
-  private final Map<Class<?>, Object> singletons = new HashMap<>();
+  private final IdentityHashMap<Object, Object> singletons = new IdentityHashMap<>();
 
   private ProcessMemory(RunThreads threads, Node node) {
     random = threads.resources().varied(threads.random("host of " + node.name()));
@@ -37,11 +38,11 @@ final class ProcessMemory {
     return random.nextLong();
   }
 
-  <T> T singleton(Class<T> type, Supplier<T> create) {
-    Object instance = singletons.get(type);
+  <T> T singleton(Object key, Class<T> type, Supplier<T> create) {
+    Object instance = singletons.get(key);
     if (instance == null) {
       instance = create.get();
-      singletons.put(type, instance);
+      singletons.put(key, instance);
     }
     return type.cast(instance);
   }

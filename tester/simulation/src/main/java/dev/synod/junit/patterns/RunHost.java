@@ -125,7 +125,12 @@ public final class RunHost implements SimulationHook.ProcessHost {
 
   @Override
   public <T> T singleton(Class<T> type, Supplier<T> create) {
-    return threads.withoutPreemption(() -> memory().singleton(type, create));
+    return counterpart(type, type, create);
+  }
+
+  @Override
+  public <T> T counterpart(Object original, Class<T> type, Supplier<T> create) {
+    return threads.withoutPreemption(() -> memory().singleton(original, type, create));
   }
 
   @Override

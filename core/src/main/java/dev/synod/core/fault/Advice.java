@@ -80,10 +80,10 @@ public record Advice(FaultKind kind, List<Fact> facts) implements Serializable {
     if (kind == FaultKind.RACE) {
       texts.add("The cause was not recognized. Usually, a check precedes a write.");
     }
-    boolean otherwise = false;
+    List<List<Fact>> undecided = List.of();
     for (Repair each : preferred) {
-      texts.add((otherwise && !each.hasPrecondition() ? "Otherwise: " : "") + describe(each));
-      otherwise = each.hasPrecondition();
+      texts.add((undecided.stream().anyMatch(each::fits) ? "Otherwise: " : "") + describe(each));
+      undecided = cases().stream().filter(one -> each.hasPrecondition() && each.fits(one)).toList();
     }
     if (preferred.isEmpty()) {
       Repair nearest =
@@ -120,7 +120,9 @@ public record Advice(FaultKind kind, List<Fact> facts) implements Serializable {
             repair.accepts(fact)
                 && all.stream()
                     .anyMatch(other -> other.aspect == fact.aspect && !repair.accepts(other));
-    return Repair.scopeOf(all.stream().filter(selects).toList()) + repair.instructions();
+    return (facts.contains(Fact.STARTER) ? "" : repair.starterPrefix())
+        + Repair.scopeOf(all.stream().filter(selects).toList())
+        + repair.instructions();
   }
 
   /** Returns each combination of one fact for each aspect, in the order of the aspects. */

@@ -167,7 +167,7 @@ public enum FaultKind {
       "write of 0 rows after a stale read",
       "A request uses what it has read, although its write has found the row changed.",
       Trigger.RACE,
-      Repairs.ROW_UPDATE),
+      List.of(Repair.CHECK_ROW_COUNT, Repair.LOCK_ENTITY, Repair.LOCK_ROW)),
   REFUSED_UPDATE(
       "write conflict",
       "The database refuses a stale write, and the error reaches the caller.",
@@ -268,7 +268,7 @@ public enum FaultKind {
       "A row records a success although its work has failed.",
       Trigger.FAILURE,
       Repairs.COMPLETION),
-  DEAD_TASK(
+  STOPPED_WORKER(
       "background work stops after an exception",
       "An executor never repeats a periodic task that has thrown, and nothing restarts a "
           + "thread.",
@@ -335,6 +335,7 @@ public enum FaultKind {
         List.of(Repair.UNIQUE_KEY, Repair.LOCK_PARENT, Repair.DISTRIBUTED_LOCK);
     static final List<Repair> DELIVERY =
         List.of(
+            Repair.HANDLER_KEY,
             Repair.KAFKA_OUTBOX,
             Repair.DURABLE_TASK,
             Repair.PENDING_ROW,

@@ -39,6 +39,15 @@ public enum Repair {
       """,
       Fact.JPA,
       Fact.SQL),
+  CHECK_ROW_COUNT(
+      "a check of the row count",
+      "",
+      """
+      Test the row count of the write. If it is 0, refuse the request before any other effect,
+      with an exception that rolls back the transaction and gives status 409.
+      """,
+      Fact.JPA,
+      Fact.SQL),
   VERSION_COLUMN(
       "a version column",
       "",
@@ -74,7 +83,9 @@ public enum Repair {
       existing duplicates. Keep the check, and make all changes in one transaction. Map
       DataIntegrityViolationException to status 409 in an @ExceptionHandler. A get-or-create must
       instead catch that exception outside the transaction, and run once more.
-      """),
+      """,
+      Fact.JPA,
+      Fact.SQL),
   LOCK_PARENT(
       "a lock on a common row",
       "",
@@ -220,8 +231,9 @@ public enum Repair {
       "a call outside the transaction",
       "the call only reads, or is repeated until it succeeds",
       """
-      Remove @Transactional from the methods around the call, and put only the database statements
-      into a TransactionTemplate. With JPA, also set spring.jpa.open-in-view=false.
+      Remove every transaction around the call, such as that of @Transactional, and put only the
+      database statements into a TransactionTemplate. With JPA, also set
+      spring.jpa.open-in-view=false.
       """,
       Fact.CALL),
   PENDING_ROW(
@@ -229,11 +241,12 @@ public enum Repair {
       "",
       """
       First commit your changes together with a row that has the call's data and the state
-      PENDING. Then, outside any transaction, make the call with that row's ID in an
-      Idempotency-Key header, and store the result with UPDATE ... WHERE id = ? AND state =
-      'PENDING'. Add a @Scheduled job, with @EnableScheduling, that repeats these two steps for
-      the pending rows every minute. Give several calls different keys. Undo your changes only if
-      the receiver declines, because a call that times out may have succeeded.
+      PENDING. Then, outside any transaction, including that of an annotation on a caller, make
+      the call with that row's ID in an Idempotency-Key header, and store the result with UPDATE
+      ... WHERE id = ? AND state = 'PENDING'. Add a @Scheduled job, with @EnableScheduling, that
+      repeats these two steps for the pending rows every minute. Give several calls different
+      keys. Undo your changes only if the receiver declines, because a call that times out may
+      have succeeded.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -306,8 +319,9 @@ public enum Repair {
       "",
       """
       Send an Idempotency-Key header that is the same in every attempt, and differs between
-      operations. Derive it from the caller's key, or from the ID of the message or of a committed
-      row, and never generate it within an attempt. Check that the receiver honors the header.
+      operations. Derive it from the caller's key, the ID of the message or of a committed row, or
+      the period of a job, and never generate it within an attempt. Check that the receiver honors
+      the header.
       """,
       Fact.CALL,
       Fact.REQUEST,
@@ -331,8 +345,8 @@ public enum Repair {
       "",
       """
       Send an Idempotency-Key header with task.uniqueKey() in a task handler, or with
-      key.toString() in a saga step. Add a suffix for a compensation or a second call. Check that
-      the receiver honors the header.
+      key.toString() in a saga step. Add a suffix for a compensation or a second call, and mark
+      the work as done only after the call. Check that the receiver honors the header.
       """,
       Fact.CALL,
       Fact.TASK,
@@ -462,8 +476,8 @@ public enum Repair {
       "the starter's @Recurring",
       "",
       """
-      Replace the schedule and any lock with @Recurring(cron = "...", zone = "...", inTransaction
-      = true). Each occurrence then commits exactly once, also after a crash.
+      Use @Recurring(cron = "...", zone = "...", inTransaction = true), without @Scheduled or a
+      lock. Each occurrence then commits exactly once, also after a crash.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -546,14 +560,16 @@ public enum Repair {
 
   /** Returns the instructions with all conditions, for a reader whose code is not known. */
   public String text() {
-    return scopeOf(facts) + instructions();
+    return starterPrefix() + scopeOf(facts) + instructions();
+  }
+
+  String starterPrefix() {
+    return facts.contains(Fact.STARTER) ? "With Synod's starter: " : "";
   }
 
   /** Returns the instructions, with the conditions that only the reader can decide. */
   public String instructions() {
-    return (facts.contains(Fact.STARTER) ? "With Synod's starter: " : "")
-        + (hasPrecondition() ? "If " + precondition + ": " : "")
-        + steps;
+    return (hasPrecondition() ? "If " + precondition + ": " : "") + steps;
   }
 
   boolean hasPrecondition() {

@@ -11,16 +11,19 @@ import dev.synod.repairs.RepairCase.Version;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.testing.Integration;
 import dev.synod.testing.Large;
+import dev.synod.testing.Scaled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -31,7 +34,11 @@ import tools.jackson.databind.JsonNode;
 class RepairsTest {
 
   /** Selects cases by their titles. */
-  private static final Pattern SELECTED = Pattern.compile(System.getProperty("repairs", ""));
+  private static final String PROPERTY = "repairs";
+
+  /** All hunts take a quarter of an hour, so the suite has one for each kind of trial. */
+  private static final String HUNTED_IN_SUITE =
+      "^(LOCK_ROW|INBOX|CLAIM_KEY|TRANSACTIONAL_HANDLER):";
 
   @Test
   void eachRepairHasACase() throws IOException {
@@ -41,7 +48,7 @@ class RepairsTest {
   @Large
   @TestFactory
   Stream<DynamicTest> aReviewAcceptsEachRepair() throws IOException {
-    return projects(newDirectory()).stream()
+    return projects(newDirectory(), "").stream()
         .filter(each -> each.version() == Version.REPAIRED || !each.source().isHunted())
         .map(each ->
             dynamicTest(
@@ -57,12 +64,14 @@ class RepairsTest {
   }
 
   @Integration
+  @Scaled
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
   @TestFactory
   Stream<DynamicTest> aHuntAcceptsEachRepairAndReportsWhatAReviewMisses()
       throws IOException, InterruptedException {
     Path root = newDirectory();
     List<ShopProject> hunted =
-        projects(root).stream()
+        projects(root, Boolean.getBoolean("synod.soak") ? "" : HUNTED_IN_SUITE).stream()
             .filter(each ->
                 each.source().isHunted()
                     && (each.version() == Version.REPAIRED || !isReportedByReview(each)))
@@ -128,14 +137,15 @@ class RepairsTest {
     return Files.createTempDirectory(Path.of("target"), "repairs").toRealPath();
   }
 
-  private static List<ShopProject> projects(Path root) throws IOException {
+  private static List<ShopProject> projects(Path root, String titles) throws IOException {
+    Pattern selected = Pattern.compile(System.getProperty(PROPERTY, titles));
     List<ShopProject> projects = new ArrayList<>();
     for (RepairCase each : RepairCase.all()) {
       for (Version version : Version.values()) {
         projects.add(new ShopProject(each, version, root.resolve("case" + projects.size())));
       }
     }
-    projects.removeIf(each -> !SELECTED.matcher(each.toString()).find());
+    projects.removeIf(each -> !selected.matcher(each.toString()).find());
     for (ShopProject each : projects) {
       each.write();
     }

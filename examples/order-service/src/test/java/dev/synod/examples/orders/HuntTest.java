@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ class HuntTest {
   }
 
   @Test
+  @Tag("soak")
   void onlyTheWrongUsesOfTheStarterAreReported() throws Exception {
     // Among the test classes, the application would count as test code.
     for (Class<?> type : Depot.class.getNestMembers()) {

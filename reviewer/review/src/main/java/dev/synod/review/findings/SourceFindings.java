@@ -158,8 +158,8 @@ public record SourceFindings(
     }
     parts.add("classes that no bean calls");
     parts.add(
-        "faults that no rule covers, such as lock order, message order, caches and invariants"
-            + " across rows");
+        "faults that no rule covers, such as lock order, message order, caches, broad keys,"
+            + " compensations and invariants across rows");
     return "Not examined: " + Formatting.list(parts) + ". To test that code, run synod hunt.";
   }
 

@@ -343,7 +343,9 @@ class SourceSystemTest {
 
     Requirements system = derived();
 
-    assertThat(calls(system, "shop.post-buy")).contains("shop.task-charge", "sold");
+    assertThat(endpoint(system, "shop.post-buy").enqueues())
+        .extracting(Service.Call::to)
+        .containsExactly("shop.task-charge", "shop.sold-publish");
     assertThat(calls(system, "shop.task-charge")).singleElement().asString().startsWith("bank");
   }
 }

@@ -1,6 +1,7 @@
 package dev.synod.driver.report;
 
 import dev.synod.core.fault.Advice;
+import dev.synod.core.fault.Fact;
 import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Place;
@@ -72,6 +73,11 @@ record Cause(
   /** Returns the advice that follows from the runs alone. */
   Advice diagnosedAdvice() {
     Alarm.Anomaly anomaly = alarm().anomaly();
+    if (anomaly == null
+        && check() == Check.REDELIVERY
+        && alarm().changes().stream().allMatch(each -> each.observed().equals(Difference.ABSENT))) {
+      return Advice.of(FaultKind.EARLY_ACKNOWLEDGEMENT, Fact.LISTENER);
+    }
     // The attempts of one request may race, but a lock would leave both of their effects.
     return anomaly == null
             || (check() == Check.RETRY

@@ -89,6 +89,10 @@ final class Causes {
     if (known.operations().equals(next.operations())) {
       return unplaced || sameMethod;
     }
+    // A question about a library's result belongs to its operation, whatever code the two share.
+    if (next.isAboutStarter()) {
+      return false;
+    }
     if (known.hasData() && next.hasData() && !known.sharesDataWith(next)) {
       return false;
     }

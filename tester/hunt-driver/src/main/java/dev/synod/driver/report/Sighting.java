@@ -1,5 +1,6 @@
 package dev.synod.driver.report;
 
+import dev.synod.core.fault.Fact;
 import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Operation;
@@ -41,6 +42,11 @@ record Sighting(Trial trial, Alarm alarm) {
   boolean shows(FaultKind kind) {
     Alarm.Anomaly anomaly = alarm.anomaly();
     return anomaly != null && anomaly.advice().kind() == kind;
+  }
+
+  boolean isAboutStarter() {
+    Alarm.Anomaly anomaly = alarm.anomaly();
+    return anomaly != null && anomaly.advice().facts().contains(Fact.STARTER);
   }
 
   boolean isPair() {

@@ -195,7 +195,12 @@ final class Explorer {
       if (script.trial().kind() == Trial.Kind.RACE && !script.expiresLease()) {
         caveats.add(
             "a pause in which the lease of a lock expires, except where a request that takes"
-                + " Synod's lock meets itself");
+                + " Synod's lock for at most 15 minutes meets itself");
+      }
+      if (script.sources().stream().anyMatch(each -> each.partners().usesKeys())) {
+        caveats.add(
+            "whether an idempotency key or the ID of a task is too broad, except for a message with"
+                + " a field such as id or eventId");
       }
       if (!made.handlers().isEmpty()) {
         caveats.add(

@@ -101,7 +101,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
           String story =
               "After the fault, %s threw %s and never ran again."
                   .formatted(died.work(), died.exception());
-          return found(FaultKind.DEAD_TASK, story, fault, at);
+          return found(FaultKind.STOPPED_WORKER, story, fault, at);
         }
       }
     }

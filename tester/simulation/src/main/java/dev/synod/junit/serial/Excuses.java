@@ -254,6 +254,7 @@ final class Excuses {
   private Optional<Deviation> expiredLease(Deviation found) {
     return run.libraryResults().stream()
         .filter(result -> result.symptom() == Symptom.EXPIRED_LEASE)
+        .filter(any -> found.symptom() != Symptom.DEADLOCK && found.symptom() != Symptom.ERROR)
         .findFirst()
         .map(result -> found.as(result.symptom()));
   }
@@ -266,13 +267,20 @@ final class Excuses {
     Candidate nearest = judge.nearest();
     boolean repeated =
         new RepeatedWork(run.outcome(), candidates.stream().map(Candidate::outcome).toList())
-            .explains(nearest.differences());
+                .explains(nearest.differences())
+            || run.outcome().effects().stream()
+                .anyMatch(each ->
+                    !each.repeatable()
+                        && candidates.stream()
+                            .allMatch(order ->
+                                countLike(each, run.outcome().effects())
+                                    > Math.max(1, countLike(each, order.outcome().effects()))));
     return run.libraryResults().stream()
         .filter(result ->
             !repeated
-                && (result.needsAttention()
-                    ? !nearest.sample().libraryResults().contains(result)
-                    : run.hasFailures()))
+                && (result.needsAttention() || run.hasFailures())
+                && (result.symptom() == Symptom.SKIPPED_JOB
+                    || !nearest.sample().libraryResults().contains(result)))
         .findFirst()
         .map(result -> nearest.as(result.symptom(), result.subject(), nearest.ofData()));
   }

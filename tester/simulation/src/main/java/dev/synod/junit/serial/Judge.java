@@ -46,9 +46,13 @@ final class Judge {
     } else {
       found = Optional.of(violationOfData());
     }
-    Optional<Deviation> rated = found.map(new Excuses(this, run, candidates)::apply);
+    // A compensation is a regular end of a saga, and the run has a caveat about its content.
+    Optional<Deviation> rated =
+        found
+            .map(new Excuses(this, run, candidates)::apply)
+            .filter(each -> each.symptom() != Symptom.COMPENSATED_SAGA);
     return rated
-        .filter(Deviation::isViolation)
+        .filter(each -> each.symptom().severity() != Symptom.Severity.NOTE)
         .or(this::libraryResult)
         .or(() -> rated)
         .<Verdict>map(Verdict.Deviates::new)

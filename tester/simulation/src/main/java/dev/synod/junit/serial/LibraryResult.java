@@ -30,7 +30,16 @@ record LibraryResult(Symptom symptom, String subject) {
     calls
         .expiredLock()
         .ifPresent(lock -> all.add(new LibraryResult(Symptom.EXPIRED_LEASE, lock.subject())));
+    Map<String, String> latestSteps = new LinkedHashMap<>();
     for (LibraryStep step : calls.steps()) {
+      if (step.kind() == LibraryStep.Kind.RUNS_STEP) {
+        latestSteps.put(step.subject(), step.id());
+      } else if (step.kind() == LibraryStep.Kind.UNDOES_STEP) {
+        all.add(
+            new LibraryResult(
+                Symptom.COMPENSATED_SAGA,
+                step.subject() + " at " + latestSteps.get(step.subject())));
+      }
       Symptom symptom =
           switch (step.kind()) {
             case DEAD_LETTERS_TASK -> Symptom.DEAD_TASK;
@@ -49,7 +58,9 @@ record LibraryResult(Symptom symptom, String subject) {
 
   /** Returns whether this is a question even if the run equals a serial order. */
   boolean needsAttention() {
-    return symptom != Symptom.SKIPPED_JOB && symptom != Symptom.EXPIRED_LEASE;
+    return symptom != Symptom.SKIPPED_JOB
+        && symptom != Symptom.EXPIRED_LEASE
+        && symptom != Symptom.COMPENSATED_SAGA;
   }
 
   /**
@@ -64,6 +75,13 @@ record LibraryResult(Symptom symptom, String subject) {
       switch (step.kind()) {
         case ADDS_TASK, CANCELS_TASK -> open.putIfAbsent(task, step);
         case COMPLETES_TASK, DEAD_LETTERS_TASK -> open.remove(task);
+        case UNDOES_STEP ->
+            threads
+                .scope()
+                .caveat(
+                    "whether the compensations of saga "
+                        + step.subject()
+                        + " undo all that its steps have done");
         default -> {}
       }
     }

@@ -95,6 +95,10 @@ public enum Symptom {
       Severity.QUESTION,
       "an idempotent request stays unresolved, and its retries are refused",
       "This is harmless if an operator reconciles the request."),
+  COMPENSATED_SAGA(
+      Severity.NOTE,
+      "a fault makes a saga undo its steps",
+      "This is harmless if the compensations are complete."),
   SKIPPED_JOB(
       Severity.QUESTION,
       "a job on one instance is interrupted, and its run is not made up",

@@ -25,7 +25,9 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
   }
 
   Stream<Match> workInExecutor(Operation operation) {
-    if (operation.is(EntryPoint.Kind.JOB) || operation.is(EntryPoint.Kind.METHOD)) {
+    if ((operation.is(EntryPoint.Kind.JOB)
+            && operation.effects().stream().noneMatch(Safeguards::isResumed))
+        || operation.is(EntryPoint.Kind.METHOD)) {
       return Stream.empty();
     }
     return operation
@@ -63,7 +65,7 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
             .formatted(
                 operation.is(EntryPoint.Kind.LISTENER)
                     ? "message is acknowledged"
-                    : operation.isConsumer() ? "handler returns" : "request succeeds",
+                    : operation.is(EntryPoint.Kind.ROUTE) ? "request succeeds" : "handler returns",
                 work.name(),
                 start.name(),
                 start.has(Trait.UNBOUNDED) ? " and has no limit" : "");
@@ -154,7 +156,9 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
             ? "runs again after a rollback, which undoes only its own transaction"
             : Safeguards.isResumed(effect)
                 ? "runs again after a failure"
-                : "does not recognize a processed message";
+                : effect.guards().isEmpty() || !effect.is(Action.CALL)
+                    ? "does not recognize a processed message"
+                    : "has committed no record of the call if it crashes";
     FaultKind kind =
         operation.is(EntryPoint.Kind.ROUTE)
             ? FaultKind.UNSAFE_RETRY
@@ -229,7 +233,8 @@ record AcknowledgmentRules(TracedService service, Safeguards safeguards) {
             manual.isEmpty()
                 || manual.stream()
                     .anyMatch(each -> each.index() > work.index() && !each.scope().isWithin(block)))
-        .filter(block -> !work.isWrite() || block.transaction().isEmpty())
+        // Only JPA marks the transaction for a rollback when a statement fails.
+        .filter(block -> !work.has(Trait.MANAGED) || block.transaction().isEmpty())
         .map(block ->
             new Match(
                 FaultKind.MESSAGE_DROPPED,

@@ -2,6 +2,7 @@ package dev.synod.review.application.rules;
 
 import dev.synod.core.effect.Action;
 import dev.synod.core.effect.Trait;
+import dev.synod.core.fault.Advice;
 import dev.synod.core.fault.FaultKind;
 import dev.synod.review.application.operation.Effect;
 import dev.synod.review.application.operation.EntryPoint;
@@ -101,46 +102,49 @@ final class LostUpdates {
                 && !operation.is(EntryPoint.Kind.JOB)
                 && (!each.rows().changes().isEmpty() || each.has(Trait.RELATIVE))
                 && operation.after(each).noneMatch(later -> later.guards().contains(each.result())))
-        .flatMap(write ->
-            operation
-                .after(write)
-                .filter(later ->
-                    (later.is(Action.SEND) || safeguards.accumulates(later))
-                        && !later.inputs().contains(write.result()))
-                .filter(any ->
-                    write.guards().stream()
-                        .anyMatch(tested ->
-                            operation.effects().get(tested.effect()).sharesTableWith(write)))
-                .map(later ->
-                    "The loser of a race still reaches "
-                        + later.name()
-                        + (later.rows().table().isEmpty() ? "" : " of " + later.rows().table())
-                        + ".")
-                .findFirst()
-                .or(() ->
-                    Optional.of("The loser of a race succeeds without its change.")
-                        .filter(any ->
-                            write.has(Trait.UNCHECKED)
-                                && write.rows().changes().stream()
-                                    .anyMatch(Target.Change::computed)))
-                .stream()
-                .flatMap(harm ->
-                    operation
-                        .before(write)
-                        .filter(each -> each.is(Action.READ) && each.sharesTableWith(write))
-                        .limit(1)
-                        .map(read ->
-                            new Match(
-                                    FaultKind.LOST_UPDATE,
-                                    write.rows().table(),
-                                    write.location(),
-                                    operation,
-                                    List.of(read, write),
-                                    write.name()
-                                        + " is conditional, but nothing checks its row count. "
-                                        + harm)
-                                .decidedIn(read.scope()))))
-        .flatMap(exclusion::unlessLocked);
+        .flatMap(write -> ignoredRowCount(operation, write));
+  }
+
+  private Stream<Match> ignoredRowCount(Operation operation, Effect write) {
+    Optional<Effect> read =
+        operation
+            .before(write)
+            .filter(each -> each.is(Action.READ) && each.sharesTableWith(write))
+            .findFirst();
+    Stream<Match> match =
+        operation
+            .after(write)
+            .filter(later ->
+                (later.is(Action.SEND) || safeguards.accumulates(later))
+                    && !later.inputs().contains(write.result()))
+            // An update of a range of rows, such as a shift of positions, may rightly find none.
+            .filter(any ->
+                !write.rows().changes().isEmpty()
+                    || write.rows().key().containsKey(tables.primaryKey(write.rows().table()))
+                    || operation.sourcesOf(write.guards()).anyMatch(write::sharesTableWith))
+            .map(later ->
+                "The loser of a race still reaches "
+                    + later.name()
+                    + (later.rows().table().isEmpty() ? "" : " of " + later.rows().table())
+                    + ".")
+            .findFirst()
+            .or(() ->
+                Optional.of("The loser of a race succeeds without its change.")
+                    .filter(any ->
+                        write.has(Trait.UNCHECKED)
+                            && write.rows().changes().stream().anyMatch(Target.Change::computed)))
+            .stream()
+            .map(harm ->
+                new Match(
+                        FaultKind.LOST_UPDATE,
+                        write.rows().table(),
+                        write.location(),
+                        operation,
+                        List.of(read.orElse(write), write),
+                        write.name() + " is conditional, but nothing checks its row count. " + harm)
+                    .decidedIn(read.orElse(write).scope())
+                    .advising(Advice.of(FaultKind.EMPTY_WRITE)));
+    return read.isPresent() ? match.flatMap(exclusion::unlessLocked) : match;
   }
 
   private Stream<Effect> unversioned(Operation operation) {

@@ -106,8 +106,26 @@ final class Safeguards {
 
   /** Returns whether an operation notices that an earlier execution has had an effect. */
   boolean detectsRepetition(Operation operation, Effect effect) {
-    return isCoveredByKey(effect)
-        || Exclusion.claimsOf(operation, effect).findAny().isPresent()
+    if (isCoveredByKey(effect)) {
+      return true;
+    }
+    // A mark that commits after a call is missing when a crash follows the call.
+    boolean unmarked =
+        effect.is(Action.CALL)
+            && operation
+                .before(effect)
+                .noneMatch(each ->
+                    each.has(Trait.REDIS)
+                        || (each.isWrite()
+                            && each.scope()
+                                .transaction()
+                                .filter(effect.scope()::isWithin)
+                                .isEmpty()));
+    return !unmarked && checksMark(operation, effect);
+  }
+
+  private boolean checksMark(Operation operation, Effect effect) {
+    return Exclusion.claimsOf(operation, effect).findAny().isPresent()
         || effect.guards().stream().anyMatch(tested -> changesOutcome(operation, tested))
         || operation
             .before(effect)

@@ -286,6 +286,11 @@ record LibraryEffects(Interpreter interpreter) {
       interpreter.handOver(call, EntryPoint.Kind.JOB);
       return Value.UNKNOWN;
     }
+    // A key that each run draws anew recognizes no repetition.
+    if (row.action() == Action.ONCE
+        && call.argument(row.has(Trait.TRANSACTIONAL) ? 0 : 1).isNewInEachRun()) {
+      return runTask(call, List.of());
+    }
     Value.Callback surrounded =
         arguments ->
             interpreter.trace.surround(

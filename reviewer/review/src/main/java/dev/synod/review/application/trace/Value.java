@@ -213,8 +213,8 @@ record Value(
     return isThrown() ? withText("?") : this;
   }
 
-  /** Returns whether the value has a random part or a time, and comes from no stored row. */
+  /** Returns whether the value has a random part or a time. */
   boolean isNewInEachRun() {
-    return origins.isEmpty() && terms.all(Terms.Varying.class).findAny().isPresent();
+    return terms.all(Terms.Varying.class).findAny().isPresent();
   }
 }

@@ -134,4 +134,12 @@ public record Partners(
   public List<Doubt> doubts() {
     return StatefulMockHeuristics.in(exchanges, mockCalls);
   }
+
+  /** Returns whether a library would drop a second call that has the same key or task ID. */
+  public boolean usesKeys() {
+    return steps.stream()
+        .anyMatch(each ->
+            each.kind() == LibraryStep.Kind.CLAIMS_KEY
+                || each.kind() == LibraryStep.Kind.ADDS_TASK);
+  }
 }

@@ -93,7 +93,7 @@ public record Advice(FaultKind kind, List<Fact> facts) implements Serializable {
     } else if (cases().stream()
         .anyMatch(each ->
             !each.contains(Fact.ROWS)
-                && facts.contains(each.get(Fact.Aspect.EFFECT.ordinal()))
+                && facts.stream().anyMatch(fact -> fact.aspect == Fact.Aspect.EFFECT)
                 && preferred.stream().noneMatch(repair -> repair.fits(each)))) {
       texts.add("Synod has no tested repair for the other effects.");
     }
@@ -125,7 +125,7 @@ public record Advice(FaultKind kind, List<Fact> facts) implements Serializable {
         + repair.instructions();
   }
 
-  /** Returns each combination of one fact for each aspect, in the order of the aspects. */
+  /** Returns each combination of one fact for each aspect. */
   private List<List<Fact>> cases() {
     List<Fact> all = completedBy(ASSUMED).facts;
     Stream<List<Fact>> cases = Stream.of(List.of());

@@ -29,6 +29,7 @@ public record Account(List<Row> rows, @Nullable Cause cause, List<Line> lines) {
 
     /** Supports the programs of earlier releases. The catalog has the fix. */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Error Prone's annotations are no dependency.
     public Cause(String title, String story, String fix) {
       this(Advice.of(FaultKind.titled(title)), story);
     }

@@ -76,6 +76,7 @@ public record Alarm(
 
     /** Supports the programs of earlier releases. The catalog has the fix. */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Error Prone's annotations are no dependency.
     public Anomaly(String title, String story, String fix) {
       this(Advice.of(FaultKind.titled(title)), story);
     }

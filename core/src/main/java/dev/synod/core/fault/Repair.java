@@ -77,12 +77,14 @@ public enum Repair {
       Fact.MONGODB),
   UNIQUE_KEY(
       "a unique key",
-      "the check looks for a row with the same values",
+      "no two rows may ever have the checked values, not even closed or deleted ones",
       """
-      Add a migration with a unique index on exactly the checked columns, after you have removed
-      existing duplicates. Keep the check, and make all changes in one transaction. Map
-      DataIntegrityViolationException to status 409 in an @ExceptionHandler. A get-or-create must
-      instead catch that exception outside the transaction, and run once more.
+      Add a unique index on exactly the checked columns: in a migration, or in
+      @Table(uniqueConstraints = ...) if Hibernate creates the schema. First remove existing
+      duplicates, and make seed scripts skip existing rows. Keep the check, and make all changes
+      in one transaction. Map DataIntegrityViolationException to status 409 in an
+      @ExceptionHandler. A get-or-create must instead catch that exception outside the
+      transaction, and run once more.
       """,
       Fact.JPA,
       Fact.SQL),
@@ -91,9 +93,10 @@ public enum Repair {
       "",
       """
       Check and write in one @Transactional(isolation = Isolation.READ_COMMITTED) method. Begin it
-      by locking an existing row that the competing requests share, such as the parent row, with
-      SELECT ... FOR UPDATE or a repository method that has @Lock(LockModeType.PESSIMISTIC_WRITE).
-      Do the same in every operation that can change the result of the check.
+      by locking an existing row that the competing requests share, such as the parent row or a
+      row kept for that purpose, with SELECT ... FOR UPDATE or a repository method that has
+      @Lock(LockModeType.PESSIMISTIC_WRITE). Do the same in every operation that can change the
+      result of the check.
       """,
       Fact.JPA,
       Fact.SQL),
@@ -245,8 +248,9 @@ public enum Repair {
       the call with that row's ID in an Idempotency-Key header, and store the result with UPDATE
       ... WHERE id = ? AND state = 'PENDING'. Add a @Scheduled job, with @EnableScheduling, that
       repeats these two steps for the pending rows every minute. Give several calls different
-      keys. Undo your changes only if the receiver declines, because a call that times out may
-      have succeeded.
+      keys. After a timeout or a server error, leave the row pending, because the call may have
+      succeeded. After a definite refusal, store FAILED, and undo only the changes that are
+      invalid without the call.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -464,9 +468,10 @@ public enum Repair {
       """
       Record in each row whether, or for which period, its work is done; add the column in a
       migration. Make the job @Transactional. Select only the rows that are due, with FOR UPDATE
-      or @Lock(LockModeType.PESSIMISTIC_WRITE), and mark each after its work. Give a remote call
-      an Idempotency-Key made of the row's ID and the period. Run the job often, so that the next
-      run repeats a failed one.
+      or @Lock(LockModeType.PESSIMISTIC_WRITE), and mark each after its work. Every other
+      operation that saves these rows must lock them in its transaction too. Give an HTTP call an
+      Idempotency-Key made of the row's ID and the period; mail has no such key, so a crash can
+      still repeat it. Run the job often, so that the next run repeats a failed one.
       """,
       Fact.JPA,
       Fact.SQL,

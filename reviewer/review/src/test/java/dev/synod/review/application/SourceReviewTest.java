@@ -3,6 +3,7 @@ package dev.synod.review.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.core.fault.FaultKind;
+import dev.synod.core.fault.Repair;
 import dev.synod.review.application.project.Service;
 import dev.synod.review.application.rules.Occurrence;
 import dev.synod.review.application.rules.Suspicion;
@@ -369,5 +370,20 @@ class SourceReviewTest {
         .map(Occurrence::method)
         .containsExactlyInAnyOrderElementsOf(
             IntStream.range(0, 8).mapToObj("Desk%d.pay"::formatted).toList());
+  }
+
+  @Test
+  void aCheckOfAStateGetsNoUniqueKey(@TempDir Path directory) throws IOException {
+    String code =
+        """
+        @PostMapping void open(String email) {
+          if (accounts.existsByEmailAndStatus(email, Status.OPEN)) throw new Refusal();
+          accounts.save(Account.builder().email(email).build());
+        }
+        """;
+
+    assertThat(
+            new SourceCase(code).reviewIn(directory).suspicions().getFirst().advice().preferred())
+        .containsExactly(Repair.LOCK_PARENT);
   }
 }

@@ -115,7 +115,11 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
     }
     return hasLine(seen.alarm())
         ? mayBeTestedBy(trial)
-        : isTestedBy(trial) && !seen.isPair() && (hasTable(seen.alarm()) || overwritesTable(seen));
+        : isTestedBy(trial)
+            && !seen.isPair()
+            && (hasTable(seen.alarm())
+                || overwritesTable(seen)
+                || (fault == FaultKind.JOB_ON_EVERY_REPLICA && seen.shows(fault)));
   }
 
   /** Only a line or the overwritten table tells which of several suspicions causes a finding. */

@@ -9,6 +9,7 @@ import dev.synod.review.application.operation.EntryPoint;
 import dev.synod.review.application.operation.Operation;
 import dev.synod.review.application.operation.Origin;
 import dev.synod.review.application.operation.Scope;
+import dev.synod.review.application.operation.Symbol;
 import dev.synod.review.application.operation.Target;
 import dev.synod.review.application.trace.Tables;
 import java.util.List;
@@ -78,15 +79,27 @@ record InsertRules(Tables tables, Safeguards safeguards, Exclusion exclusion) {
   private static Match unenforced(Operation operation, Effect check, Effect write) {
     String table = write.rows().table();
     return new Match(
-        FaultKind.CHECK_THEN_INSERT,
-        table,
-        write.location(),
-        operation,
-        List.of(check, write),
-        check.name()
-            + " decides on a write to "
-            + table
-            + ", but no lock or unique constraint in the source enforces the check.");
+            FaultKind.CHECK_THEN_INSERT,
+            table,
+            write.location(),
+            operation,
+            List.of(check, write),
+            check.name()
+                + " decides on a write to "
+                + table
+                + ", but no lock or unique constraint in the source enforces the check.")
+        .advising(
+            Advice.of(
+                isUniquenessCheck(check.rows())
+                    ? FaultKind.CHECK_THEN_INSERT
+                    : FaultKind.WRITE_SKEW));
+  }
+
+  /** A unique key on a tested state or range would also forbid two rows that the check allows. */
+  private static boolean isUniquenessCheck(Target.Rows check) {
+    return check.key().keySet().containsAll(check.tested())
+        && check.key().values().stream()
+            .allMatch(each -> each.equals(Symbol.ALTERNATIVE) || each.constant().isEmpty());
   }
 
   /** An operation that rejects an existing row fails either way, so only a get-or-create counts. */

@@ -305,16 +305,18 @@ record DataAccess(Interpreter interpreter, Call call, SourceType.@Nullable Metho
       write(Action.UPDATE, traits, rows.changing(changes));
       return entity;
     }
-    // Only a key that comes from the request or from a row is the same in a repetition.
-    if (key != null
-        && !key.symbol().random()
-        && (key.sources().hasSources() || !Fields.stateOf(key).isEmpty())) {
+    if (key != null && isRepeatable(key)) {
       traits.add(Trait.REPEATABLE);
     }
     instance.stored = true;
     Value generatedKey = write(Action.INSERT, traits, rows);
     instance.fields.putIfAbsent(Tables.keyOf(entity.type()), generatedKey);
     return entity.including(generatedKey);
+  }
+
+  /** Only a key that comes from the request or from a row is the same in a repetition. */
+  private static boolean isRepeatable(Value key) {
+    return !key.symbol().random() && (key.sources().hasSources() || !Fields.stateOf(key).isEmpty());
   }
 
   private Value write(Action action, List<Trait> traits, Target.Rows rows) {

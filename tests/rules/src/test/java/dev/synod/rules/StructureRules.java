@@ -80,7 +80,8 @@ final class StructureRules {
     uses.put("pages", List.of("core", "partitioning", "design", "engines", "advisor", "report"));
     uses.put("agent", List.of());
     uses.put("junit", List.of("core", "agent", "checker", "simulator", "report", "patterns"));
-    uses.put("driver", List.of("design", "engines", "report", "findings", "review", "junit"));
+    uses.put(
+        "driver", List.of("core", "design", "engines", "report", "findings", "review", "junit"));
     uses.put("mcp", List.of("design"));
     uses.put("cli", below(uses));
     uses.put("fixtures", List.of("testing"));

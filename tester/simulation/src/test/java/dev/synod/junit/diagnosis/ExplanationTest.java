@@ -710,11 +710,11 @@ class ExplanationTest {
   @ParameterizedTest
   @CsvSource({
     "4, new, 4, new, LOST_UPDATE",
-    "4, new, 5, sold, LOST_COLUMN",
-    "5, held, 5, sold, LOST_VALUE",
-    "5, sold, 5, sold, CHECK_THEN_ACT"
+    "4, new, 5, sold, LOST_UPDATE",
+    "5, held, 5, sold, LOST_UPDATE",
+    "5, sold, 5, sold, CHECK_THEN_INSERT"
   })
-  void theFixDependsOnTheColumnsThatEachRequestChanges(
+  void theKindDependsOnTheColumnsThatEachRequestChanges(
       int first, String firstStatus, int second, String secondStatus, FaultKind anomaly) {
     readItem();
     commit("bob", "update item set n=%s, status='%s' where id=1".formatted(first, firstStatus));

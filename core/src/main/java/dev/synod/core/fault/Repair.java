@@ -380,8 +380,9 @@ public enum Repair {
       """
       Add a table whose primary key is the ID that the producer gives each message. Make the
       listener @Transactional, and begin it with a native INSERT ... ON CONFLICT DO NOTHING of
-      that ID (INSERT IGNORE on MySQL). If that inserts 0 rows, return without any effect. JPA's
-      save does not detect the duplicate.
+      that ID (INSERT IGNORE on MySQL; H2 needs MODE=PostgreSQL in its URL). If that inserts 0
+      rows, return without any effect. JPA's save does not detect the duplicate. If messages have
+      no ID, make the producer add one.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -405,9 +406,9 @@ public enum Repair {
       "",
       """
       Claim the caller's key before any other effect. Begin a @Transactional method with a native
-      INSERT ... ON CONFLICT DO NOTHING (INSERT IGNORE on MySQL) into a table in which the key is
-      unique. If that inserts 0 rows, return the stored result. If not, do the work, and store its
-      result in the same transaction.
+      INSERT ... ON CONFLICT DO NOTHING (INSERT IGNORE on MySQL; H2 needs MODE=PostgreSQL in its
+      URL) into a table in which the key is unique. If that inserts 0 rows, return the stored
+      result. If not, do the work, and store its result in the same transaction.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -433,7 +434,8 @@ public enum Repair {
       exceptions reach the container. Spring for Kafka skips a record after ten attempts, so
       declare a DefaultErrorHandler bean with new FixedBackOff(1000,
       FixedBackOff.UNLIMITED_ATTEMPTS) and a DeadLetterPublishingRecoverer, and pass it the
-      exceptions of invalid records with addNotRetryableExceptions. A message can then arrive
+      exceptions of invalid records with addNotRetryableExceptions. If you declare the container
+      factory yourself, pass the handler to its setCommonErrorHandler. A message can then arrive
       twice, so the work must be idempotent.
       """,
       Fact.LISTENER),

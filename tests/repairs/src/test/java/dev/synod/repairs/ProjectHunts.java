@@ -40,7 +40,8 @@ final class ProjectHunts {
   private static final List<String> OPTIONS =
       List.of(
           "-XX:ReservedCodeCacheSize=240m",
-          "-Dsynod.hunt.generate=false", "-Dsynod.durability.accept-data-loss=true",
+          "-Dsynod.hunt.generate=false",
+          "-Dsynod.durability.accept-data-loss=true",
           "-Dlogging.level.root=off",
           "-Dspring.main.banner-mode=off",
           "-Dspring.sql.init.mode=always",

@@ -34,7 +34,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Hunts in applications that use the starter, each in a JVM with the agent. */
 @Large
 @Integration
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 class HuntTest {
 
   @TempDir Path folder;

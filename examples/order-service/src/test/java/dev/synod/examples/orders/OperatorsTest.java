@@ -242,6 +242,8 @@ class OperatorsTest {
     pay(MARKUP, "marked");
     try (Chromium browser = new Chromium(profile)) {
       open(browser);
+      // Pages share a reading of the store, which may be older than the request.
+      browser.await("document.body?.innerText.includes('marked') ? 'shown' : ''");
 
       assertThat(browser.await("document.getElementById('requests')?.parentNode.innerText"))
           .contains("return order-17", "POST /payments", KEY, "alice", MARKUP)

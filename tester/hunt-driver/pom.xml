@@ -52,6 +52,10 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
     <!-- Only for the extension that Maven loads during a hunt. -->
     <dependency>
       <groupId>org.apache.maven</groupId>

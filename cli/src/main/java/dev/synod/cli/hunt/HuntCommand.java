@@ -1,38 +1,36 @@
 package dev.synod.cli.hunt;
 
-import dev.synod.cli.database.Connections;
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.Completable;
 import dev.synod.cli.terminal.ErrorMessage;
 import dev.synod.cli.terminal.Interrupt;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.cli.terminal.Version;
 import dev.synod.design.document.DocumentException;
-import dev.synod.driver.report.HuntResult;
-import dev.synod.driver.report.Suspicions;
+import dev.synod.driver.patch.PatchSearch;
+import dev.synod.driver.recheck.HuntRecord;
+import dev.synod.driver.recheck.Recheck;
+import dev.synod.driver.report.ConfirmedFault;
+import dev.synod.driver.report.Report;
 import dev.synod.driver.runner.Build;
-import dev.synod.driver.runner.BuildResult;
-import dev.synod.driver.runner.Problem;
 import dev.synod.driver.runner.TestRun;
-import dev.synod.junit.hunt.result.Entry;
-import dev.synod.junit.hunt.result.EntryReader;
-import dev.synod.junit.hunt.result.Suspect;
-import dev.synod.report.html.Words;
+import dev.synod.driver.runner.TestSelection;
+import dev.synod.junit.hunt.result.Focus;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The {@code hunt} command. */
@@ -49,26 +47,52 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  ./synod hunt my-service",
       "  ./synod hunt my-service --tests OrderTest --time-limit 5m -- -Pci",
+      "  ./synod hunt my-service --patch",
+      "  ./synod hunt my-service --recheck hunt:Shop.buy:race",
       "",
       "Exit status: 0 no finding, 1 a finding, 2 invalid input or a project that cannot be run,",
       "3 the trials reach too little for a result, or the build ended abnormally.",
+      "With --recheck: 0 fixed, 1 not fixed, 3 unknown.",
     })
 public final class HuntCommand implements Callable<Integer>, Completable {
 
-  private static final int FILES_NAMED = 5;
+  private static final List<String> NOT_IN_RECHECK =
+      List.of(
+          "--patch",
+          "--tests",
+          "--recorded-only",
+          "--instances",
+          "--key",
+          "--write-test",
+          "--strict");
 
   private final Terminal terminal;
-  private final Interrupt interrupt;
-  private final Map<String, String> environment;
+  private final HuntRunner runner;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private HuntOptions options = new HuntOptions();
   @Mixin private ReportOptions report = new ReportOptions();
 
+  @Option(
+      names = "--recheck",
+      paramLabel = "ID",
+      description =
+          "Verify the repair of a finding of the latest hunt, with that hunt's options. Repeat its"
+              + " build arguments.")
+  private @Nullable String recheck;
+
+  @Option(
+      names = "--patch",
+      description =
+          "Write the simple repairs that pass a recheck to synod/repairs.patch in the build"
+              + " directory. Builds a copy of the project up to "
+              + PatchSearch.MOST_BUILDS
+              + " times, each with the time limit.")
+  private boolean patch;
+
   public HuntCommand(Terminal terminal, Interrupt interrupt, Map<String, String> environment) {
     this.terminal = terminal;
-    this.interrupt = interrupt;
-    this.environment = environment;
+    this.runner = new HuntRunner(terminal, interrupt, environment);
   }
 
   @Override
@@ -80,126 +104,59 @@ public final class HuntCommand implements Callable<Integer>, Completable {
   @Override
   public Integer call() throws DocumentException {
     HuntOptions.Target target = options.target(spec.commandLine().getParseResult().originalArgs());
-    Budget budget = new Budget(Instant.now(), options.budget());
-    try {
-      // Only its owner can read a temporary directory.
-      Path scratch = Files.createTempDirectory("synod-hunt-").toAbsolutePath();
-      try {
-        Path results = Files.createDirectory(scratch.resolve("results"));
-        TestRun run = options.run(target.arguments(), results, budget.lastTrial());
-        Build build =
-            Build.of(target.project(), run, Connections.removedFrom(environment), scratch);
-        report.prepare(build.project());
-        Suspicions suspicions =
-            Suspicions.read(build.project(), build.root(), budget.total().dividedBy(4));
-        Suspect.write(suspicions.suspects(), results);
-        EntryReader reader = new EntryReader(results);
-        Watch watch = new Watch(reader, budget, terminal, interrupt);
-        Launches launches = new Launches(build, watch, budget);
-        BuildResult built = build.run(launches::lookAtTests);
-        launches.run();
-        List<Entry> entries = watch.end();
-        return report.print(
-            terminal,
-            resultOf(build, built, launches, entries, reader.unfinished(), budget, suspicions));
-      } finally {
-        delete(scratch);
+    Duration limit = options.budget();
+    TestRun run = options.run(target.arguments());
+    for (String name : recheck == null ? List.<String>of() : NOT_IN_RECHECK) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(name)) {
+        throw new BadInputException(
+            "--recheck repeats a part of the latest hunt with that hunt's options, so it does not"
+                + " take "
+                + name);
       }
+    }
+    try {
+      Path output = Build.outputOf(target.project(), target.arguments());
+      report.prepare(output.resolve("../..").normalize(), recheck != null);
+      Path record = HuntRunner.shown(output.resolve(HuntRecord.FILE));
+      return recheck == null
+          ? hunt(target, run, limit, record)
+          : recheck(recheck, target, limit, HuntRecord.read(record, Version.TEXT));
     } catch (IOException failure) {
       String file = failure instanceof FileSystemException named ? named.getFile() : "hunt";
       throw new BadInputException(file + ": " + ErrorMessage.reason(failure));
     }
   }
 
-  private HuntResult resultOf(
-      Build build,
-      BuildResult built,
-      Launches launches,
-      List<Entry> entries,
-      int unfinished,
-      Budget budget,
-      Suspicions suspicions) {
-    Path log = shown(build.log());
-    List<String> notes = new ArrayList<>(sideEffects(built));
-    if (launches.notes().isEmpty() && !interrupt.requested()) {
-      Optional<String> obstacle = obstacle(built, launches, entries, budget);
-      if (obstacle.isPresent()) {
-        notes.addFirst(obstacle.get());
-        throw new BadInputException(String.join(" ", notes) + " The build's output is in " + log);
-      }
-    }
-    notes.addAll(launches.notes());
-    launches
-        .omissions()
-        .forEach(each -> notes.add(each.subject() + " was not started: " + each.reason()));
-    HuntResult.End end = HuntResult.End.COMPLETE;
-    if (interrupt.requested()) {
-      end = HuntResult.End.INTERRUPTED;
-    } else if (built.failure().isPresent()) {
-      end = launches.replacedTests() ? HuntResult.End.WITHOUT_TESTS : HuntResult.End.BUILD_FAILED;
-      notes.add("Not all tests have run, because " + built.failure().get().message());
-    } else if (!launches.exitedEarly()
-        && (built.stopped() || Instant.now().isAfter(budget.stop()))) {
-      end = HuntResult.End.OUT_OF_TIME;
-    }
-    if (launches.notes().isEmpty()) {
-      built.contextFailure().ifPresent(problem -> notes.add(Words.capital(problem.message())));
-    }
-    List<Entry> all = new ArrayList<>(entries);
-    all.addAll(launches.omissions());
-    if (end == HuntResult.End.COMPLETE && unfinished == 0) {
-      all.addAll(UnrunTests.among(built.springTests(), entries));
-    }
-    // Without tests, a JVM that has not exited early is unfinished only because of the budget.
-    int broken = end == HuntResult.End.WITHOUT_TESTS && !launches.exitedEarly() ? 0 : unfinished;
-    return new HuntResult(
-        build.project(), build.root(), all, broken, end, budget.total(), notes, log, suspicions);
+  private int hunt(HuntOptions.Target target, TestRun run, Duration limit, Path file)
+      throws IOException {
+    HuntRunner.Hunted hunted =
+        runner.hunt(target.project(), run, limit, Focus.ALL, Optional.empty());
+    Report found = report.of(hunted.result());
+    HuntRecord record = HuntRecord.of(run, found, hunted.tests());
+    Files.deleteIfExists(file.resolveSibling(PatchRun.FILE));
+    record.write(file, Version.TEXT);
+    return report.print(
+        terminal,
+        found,
+        patch
+            ? Optional.of(new PatchRun(runner, report, target, record, hunted.result()).run())
+            : Optional.empty());
   }
 
-  /** Returns why the project cannot be run, given that the hunt has started no application. */
-  private static Optional<String> obstacle(
-      BuildResult built, Launches launches, List<Entry> entries, Budget budget) {
-    boolean planned = entries.stream().anyMatch(Entry.Planned.class::isInstance);
-    if (!planned && !launches.failures().isEmpty()) {
-      return Optional.of(
-              launches.failures().stream()
-                  .map(each -> each.subject() + ": " + each.reason())
-                  .collect(Collectors.joining(" ")))
-          .filter(any -> Instant.now().isBefore(budget.lastTrial()));
-    }
-    boolean sawDatabase = planned || entries.stream().anyMatch(Entry.Schema.class::isInstance);
-    return UnrunTests.obstacle(entries)
-        .or(() -> built.obstacle().filter(any -> !sawDatabase).map(Problem::message));
-  }
-
-  private static List<String> sideEffects(BuildResult built) {
-    List<String> notes = new ArrayList<>();
-    List<Path> changed = built.changedSources();
-    if (!changed.isEmpty()) {
-      String names =
-          changed.stream().limit(FILES_NAMED).map(Path::toString).collect(Collectors.joining(", "));
-      int more = changed.size() - FILES_NAMED;
-      notes.add(
-          "Source files were written while the project's build ran: "
-              + names
-              + (more > 0 ? " and " + more + " more." : "."));
-    }
-    if (built.killed()) {
-      notes.add("A JVM of the build had to be killed, so a clone of the database may be left.");
-    }
-    return notes;
-  }
-
-  private static Path shown(Path file) {
-    Path here = Path.of("").toAbsolutePath();
-    return file.startsWith(here) ? here.relativize(file) : file;
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
+  private int recheck(String id, HuntOptions.Target target, Duration limit, HuntRecord record)
+      throws IOException {
+    ConfirmedFault fault = record.fault(id);
+    TestRun run =
+        new TestRun(new TestSelection(record.tests()), target.arguments(), record.properties());
+    HuntRunner.Hunted hunted =
+        runner.hunt(
+            target.project(), run, limit, Recheck.focusOf(fault), Optional.of(record.suspects()));
+    Report found = report.of(hunted.result());
+    List<String> ignored =
+        Stream.concat(HuntOptions.ignoredIn(record).stream(), options.ignored().stream()).toList();
+    return report.print(
+        terminal,
+        new RecheckReport(
+            id, Recheck.of(fault, record, new Recheck.Run(found, hunted.tests(), ignored)), found));
   }
 }

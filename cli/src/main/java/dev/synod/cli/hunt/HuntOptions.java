@@ -2,22 +2,24 @@ package dev.synod.cli.hunt;
 
 import dev.synod.cli.terminal.BadInputException;
 import dev.synod.cli.terminal.TimeLimit;
+import dev.synod.driver.recheck.HuntRecord;
 import dev.synod.driver.runner.TestRun;
 import dev.synod.driver.runner.TestSelection;
 import dev.synod.junit.outcome.Exclusions;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** What to hunt in, and for how long. */
 final class HuntOptions {
 
+  private static final String IGNORE = "synod.hunt.ignore";
   private static final Duration SHORTEST = Duration.ofSeconds(10);
   private static final Duration LONGEST = Duration.ofHours(24);
 
@@ -108,8 +110,17 @@ final class HuntOptions {
     return Duration.ofSeconds(timeLimit.seconds());
   }
 
-  /** The run of the tests, which start no trial after the deadline. */
-  TestRun run(List<String> arguments, Path results, Instant deadline) {
+  List<String> ignored() {
+    return ignored;
+  }
+
+  static List<String> ignoredIn(HuntRecord record) {
+    return Stream.ofNullable(record.properties().get(IGNORE))
+        .flatMap(names -> Stream.of(names.split(",", -1)))
+        .toList();
+  }
+
+  TestRun run(List<String> arguments) {
     BadInputException.requireRange("--instances", instances, 1, 2);
     BadInputException.unlessInvalid("--ignore: ", () -> Exclusions.of(ignored));
     for (String key : keys) {
@@ -120,10 +131,9 @@ final class HuntOptions {
       }
     }
     Map<String, String> properties = new TreeMap<>();
-    properties.put("synod.hunt", results.toString());
-    properties.put("synod.hunt.deadline", Long.toString(deadline.toEpochMilli()));
+
     properties.put("synod.hunt.instances", Integer.toString(instances));
-    properties.put("synod.hunt.ignore", String.join(",", ignored));
+    properties.put(IGNORE, String.join(",", ignored));
     properties.put("synod.hunt.keys", String.join(",", keys));
     properties.put(TestRun.GENERATE, recordedOnly ? "false" : "");
     properties.values().removeIf(String::isEmpty);

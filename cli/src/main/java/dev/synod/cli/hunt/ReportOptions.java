@@ -29,10 +29,12 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options of the report, and its entry point. */
 final class ReportOptions {
@@ -66,7 +68,12 @@ final class ReportOptions {
   private Settings settings = Settings.NONE;
 
   /** Checks the options and reads their files, so that a mistake is reported before the build. */
-  void prepare(Path project) throws DocumentException {
+  void prepare(Path project, boolean recheck) throws DocumentException {
+    if (recheck && findings.format() == FindingOptions.Format.SARIF) {
+      throw new BadInputException(
+          "--recheck has no SARIF, whose upload would close the alerts of all other findings. Use"
+              + " text, json or markdown.");
+    }
     for (String id : wanted) {
       if (!id.startsWith(Acceptances.HUNT)
           && !List.of(TestFiles.ALL, TestFiles.SKELETON).contains(id)) {
@@ -88,26 +95,68 @@ final class ReportOptions {
     }
   }
 
+  Report of(HuntResult result) throws IOException {
+    return Report.of(result, settings, LocalDate.now(ZoneOffset.UTC));
+  }
+
+  /** Prints the result of a recheck, and returns the exit status. */
+  int print(Terminal terminal, RecheckReport recheck) {
+    List<Markup> complete = recheck.content(true);
+    String saved =
+        save(
+            recheck.summary(),
+            complete,
+            recheck.report().result().log().resolveSibling("recheck.txt"));
+    print(terminal, recheck.summary(), recheck.content(false), complete, recheck.json());
+    terminal.found(() -> recheck.json().put("details", saved));
+    return statusOf(recheck.outcome());
+  }
+
   /** Prints the report, and returns the exit status. */
-  int print(Terminal terminal, HuntResult result) throws IOException {
-    Report found = Report.of(result, settings, LocalDate.now(ZoneOffset.UTC));
+  int print(Terminal terminal, Report found, Optional<PatchReport> patch) throws IOException {
     Report report = TestFiles.write(found, wanted, directory, ErrorMessage::reason);
     Report.Outcome outcome = report.outcome(strict);
-    List<Markup> complete = HuntDocument.complete(report);
-    String saved = save(report, complete, result.log().resolveSibling("hunt.txt"));
-    List<Markup> screen = HuntDocument.screen(report, saved);
+    List<Markup> complete = new ArrayList<>(HuntDocument.complete(report));
+    patch.ifPresent(each -> complete.addAll(each.content(true)));
+    String summary = report.summary() + patch.map(PatchReport::summary).orElse("");
+    String saved = save(summary, complete, report.result().log().resolveSibling("hunt.txt"));
+    List<Markup> screen = new ArrayList<>(HuntDocument.screen(report, saved));
+    patch.ifPresent(each -> screen.addAll(each.content(false)));
+    ObjectNode json = ReportJson.of(report, outcome);
+    patch.ifPresent(each -> each.addTo(json.putObject("patch")));
+    if (findings.format() == FindingOptions.Format.SARIF) {
+      patch.ifPresent(each -> terminal.error(each.summary().strip() + " " + saved));
+      print(
+          terminal,
+          summary,
+          screen,
+          complete,
+          report.sarif(Version.TEXT, Path.of("").toRealPath()));
+    } else {
+      print(terminal, summary, screen, complete, json);
+    }
+    terminal.found(() -> json.put("details", saved));
+    return statusOf(outcome);
+  }
+
+  private void print(
+      Terminal terminal,
+      String summary,
+      List<Markup> screen,
+      List<Markup> complete,
+      ObjectNode json) {
     switch (findings.format()) {
       case TEXT ->
           PageText.print(
-              HuntDocument.text(report, details ? complete : screen, terminal.columns()), terminal);
-      case JSON -> terminal.line(Json.text(ReportJson.of(report, outcome)));
-      case SARIF -> terminal.line(Json.text(report.sarif(Version.TEXT, Path.of("").toRealPath())));
+              HuntDocument.text(summary, details ? complete : screen, terminal.columns()),
+              terminal);
+      case JSON, SARIF -> terminal.line(Json.text(json));
       case MARKDOWN ->
-          Comment.of("Synod hunt", report.summary(), screen, complete)
-              .lines()
-              .forEach(terminal::line);
+          Comment.of("Synod hunt", summary, screen, complete).lines().forEach(terminal::line);
     }
-    terminal.found(() -> ReportJson.of(report, outcome).put("details", saved));
+  }
+
+  private static int statusOf(Report.Outcome outcome) {
     return switch (outcome) {
       case VIOLATED -> ExitStatus.VIOLATED;
       case UNKNOWN -> ExitStatus.UNKNOWN;
@@ -116,11 +165,11 @@ final class ReportOptions {
   }
 
   /** A hunt takes too long to be repeated for its details. Returns a sentence about the file. */
-  private static String save(Report report, List<Markup> complete, Path file) {
+  private static String save(String summary, List<Markup> complete, Path file) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(text);
     Terminal page = new Terminal(stream, stream, Map.of(), false);
-    PageText.print(HuntDocument.text(report, complete, page.columns()), page);
+    PageText.print(HuntDocument.text(summary, complete, page.columns()), page);
     page.flush();
     try {
       Files.write(file, text.toByteArray());

@@ -64,11 +64,37 @@ public final class HuntDocument {
     return brief.document(closing).only(item -> item.priority() == Priority.SCREEN).content();
   }
 
+  /** Returns the findings, questions and notes of a hunt with their evidence, without its reach. */
+  public static List<Markup> alarms(Report report, boolean details) {
+    HuntDocument own = new HuntDocument(report, details);
+    HuntDocument whole = new HuntDocument(report, true);
+    return new Document<>(
+            List.of(
+                section("Findings", Priority.SCREEN, report.open(Certainty.FINDING), own::finding),
+                section(
+                    "Questions", Priority.SCREEN, report.open(Certainty.QUESTION), whole::doubt),
+                section("Notes", Priority.SCREEN, report.open(Certainty.NOTE), whole::doubt)),
+            List.of())
+        .content();
+  }
+
+  /** Returns a heading with a list; nothing if the list is empty. */
+  public static List<Markup> list(String heading, List<String> texts) {
+    return texts.isEmpty()
+        ? List.of()
+        : List.of(Markup.all(new Block.Heading(heading), all(texts, HuntDocument::bullet)));
+  }
+
   /** Lays out some content for a terminal, and ends it with the summary. */
   public static PlainText text(Report report, List<Markup> content, int columns) {
+    return text(report.summary(), content, columns);
+  }
+
+  /** Lays out some content for a terminal, and ends it with a line. */
+  public static PlainText text(String summary, List<Markup> content, int columns) {
     PlainText text = new PlainText(columns).add(content.subList(0, 1), "");
     content.stream().skip(1).forEach(part -> text.gap().add(List.of(part), ""));
-    return text.add(List.of(new Block.Headline(report.summary(), Markup.none())), "");
+    return text.add(List.of(new Block.Headline(summary, Markup.none())), "");
   }
 
   private Document<Priority> document(Markup closing) {
@@ -224,7 +250,8 @@ public final class HuntDocument {
   private Optional<String> nextStep() {
     if (!report.open(Certainty.FINDING).isEmpty()) {
       return Optional.of(
-          "Fix a finding, keep it as a test with --write-test ID, or accept it in %s."
+          ("Fix a finding, and verify the fix with --recheck ID; --patch writes the simple fixes."
+                  + " Or keep it as a test with --write-test ID, or accept it in %s.")
               .formatted(Acceptances.FILE));
     }
     String accept = "If a question is harmless, accept it in " + Acceptances.FILE + ".";

@@ -52,12 +52,12 @@ public record HuntResult(
     notes = List.copyOf(notes);
   }
 
-  <T extends Entry> List<T> all(Class<T> type) {
+  public <T extends Entry> List<T> all(Class<T> type) {
     return entries.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /** Whether the build stopped for another reason than the budget, which the user has chosen. */
-  boolean isAborted() {
+  public boolean isAborted() {
     return switch (end) {
       case COMPLETE, WITHOUT_TESTS -> unfinished > 0;
       case OUT_OF_TIME -> false;
@@ -66,7 +66,7 @@ public record HuntResult(
   }
 
   /** Returns a clause about why planned work was not done. */
-  String whyCutShort() {
+  public String whyCutShort() {
     return switch (end) {
       case INTERRUPTED -> "the hunt was interrupted";
       case BUILD_FAILED -> "the build failed";
@@ -78,7 +78,7 @@ public record HuntResult(
   }
 
   /** The trials that were planned, but neither made nor given up. */
-  List<Trial> pending() {
+  public List<Trial> pending() {
     Map<Trial, Integer> ended = new HashMap<>();
     all(Entry.Tried.class).forEach(each -> ended.merge(each.trial(), 1, Integer::sum));
     all(Entry.NotTried.class).forEach(each -> ended.merge(each.trial(), 1, Integer::sum));
@@ -125,7 +125,7 @@ public record HuntResult(
   }
 
   /** Returns the class of a test such as {@code shop.ShopTest#buysAHat}. */
-  static String classOf(String test) {
+  public static String classOf(String test) {
     return test.split("#", 2)[0];
   }
 }

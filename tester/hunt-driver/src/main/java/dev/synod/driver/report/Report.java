@@ -347,6 +347,16 @@ public record Report(
     return result.all(Entry.Tried.class);
   }
 
+  /** Returns the operations that may write, but of which no call has done so. */
+  public List<String> withoutCalls() {
+    List<String> called =
+        result.all(Entry.Wrote.class).stream().map(Entry.Wrote::operation).toList();
+    return reach.unreached().stream()
+        .map(Reach.Item::name)
+        .filter(name -> !called.contains(name))
+        .toList();
+  }
+
   long runs() {
     return tried().stream().mapToLong(Entry.Tried::runs).sum();
   }

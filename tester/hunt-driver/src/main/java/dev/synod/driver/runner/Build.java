@@ -51,7 +51,7 @@ public final class Build {
     this.run = run;
     this.environment = environment;
     exchange = new Exchange(scratch);
-    log = tool.buildDirectory().resolve("synod").resolve("hunt.log");
+    log = outputOf(tool).resolve("hunt.log");
   }
 
   /**
@@ -68,6 +68,15 @@ public final class Build {
   /** Returns the top of the build that a hunt of the project would run. */
   public static Path rootOf(Path project, List<String> arguments) throws IOException {
     return BuildTool.of(project, arguments).root();
+  }
+
+  /** Returns the directory of the reports of a project. */
+  public static Path outputOf(Path project, List<String> arguments) throws IOException {
+    return outputOf(BuildTool.of(project, arguments));
+  }
+
+  private static Path outputOf(BuildTool tool) {
+    return tool.buildDirectory().resolve("synod");
   }
 
   /** The real directory of the project. */

@@ -3,6 +3,7 @@ package dev.synod.driver.runner;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The test classes to run. It means the same for Maven and Gradle.
@@ -34,6 +35,18 @@ public record TestSelection(List<String> patterns) {
   /** A build may exclude a test for a reason, which only its full name overrules. */
   boolean namesEachClass() {
     return !patterns.isEmpty() && patterns.stream().noneMatch(name -> name.contains("*"));
+  }
+
+  /**
+   * Returns a selection of some of these classes, which overrules the build no more than this one
+   * does.
+   */
+  public TestSelection narrowedTo(List<String> classes) {
+    return new TestSelection(
+        Stream.concat(
+                classes.stream(),
+                classes.stream().limit(namesEachClass() ? 0 : 1).map(name -> name + "$*"))
+            .toList());
   }
 
   /** A regular expression for the selected classes and their nested classes; empty for all. */

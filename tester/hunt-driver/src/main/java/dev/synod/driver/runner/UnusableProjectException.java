@@ -5,7 +5,7 @@ public final class UnusableProjectException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  UnusableProjectException(String message) {
+  public UnusableProjectException(String message) {
     super(message);
   }
 }

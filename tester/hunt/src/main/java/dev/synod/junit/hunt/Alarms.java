@@ -83,7 +83,8 @@ final class Alarms {
             .toList(),
         deviation.isViolation() && ofCalls.isEmpty() && !doubt.isEmpty(),
         origins(account),
-        conditions());
+        conditions(),
+        TracedWrites.in(account));
   }
 
   /**
@@ -108,7 +109,8 @@ final class Alarms {
         List.of(),
         false,
         List.of(),
-        conditions());
+        conditions(),
+        List.of());
   }
 
   /** The result of a library says more about the cause than the order of the steps does. */
@@ -253,7 +255,7 @@ final class Alarms {
     return first.subList(first.size() > last.size() ? last.size() : 0, first.size()).reversed();
   }
 
-  private static List<Place> stackOf(Account.Line line) {
+  static List<Place> stackOf(Account.Line line) {
     return line.stack().stream()
         .map(at -> new Place(at.type(), at.method(), at.file(), at.line()))
         .toList();

@@ -2,6 +2,7 @@ package dev.synod.junit.hunt;
 
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.EntryWriter;
+import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Suspect;
@@ -34,6 +35,7 @@ final class Campaign {
   private final String directory = System.getProperty(SimulatedApplication.PROPERTY);
   private final EntryWriter results = new EntryWriter(Path.of(directory));
   private final Set<Suspect> suspects = new CopyOnWriteArraySet<>(Suspect.read(Path.of(directory)));
+  private final Focus focus = Focus.read(Path.of(directory));
   private final long deadlineMillis = Long.getLong(DEADLINE, Long.MAX_VALUE / 2);
   private final int instances = Integer.getInteger(INSTANCES, 2);
   private final List<String> ignored =
@@ -51,6 +53,7 @@ final class Campaign {
   private final Set<String> logTables = new ConcurrentSkipListSet<>();
   private final Set<String> searched = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hooked = new AtomicBoolean();
+  private volatile boolean launched;
 
   /** Whether this JVM has since been given the directory of another hunt. */
   boolean isSuperseded() {
@@ -68,10 +71,13 @@ final class Campaign {
     }
   }
 
-  /** Returns the time at which one of so many equal parts of the remaining budget ends. */
+  /**
+   * Returns the time at which one of so many equal parts of the remaining budget ends. A recheck
+   * divides nothing, because it has no result unless all of its work is done.
+   */
   long endOfShare(int parts) {
     long now = System.currentTimeMillis();
-    return now + (deadlineMillis - now) / parts;
+    return focus.equals(Focus.ALL) ? now + (deadlineMillis - now) / parts : deadlineMillis;
   }
 
   /** Without the JUnit Platform, nothing announces the end of the tests but that of the JVM. */
@@ -100,6 +106,19 @@ final class Campaign {
 
   Set<Suspect> suspects() {
     return suspects;
+  }
+
+  Focus focus() {
+    return focus;
+  }
+
+  /** Notes that the hunt has started the application itself, on a disposable database. */
+  void markLaunched() {
+    launched = true;
+  }
+
+  boolean isLaunched() {
+    return launched;
   }
 
   int instances() {

@@ -43,11 +43,7 @@ final class Explorer {
   private sealed interface Attempt {}
 
   private record Made(
-      long runs,
-      List<String> caveats,
-      List<Alarm> alarms,
-      boolean usedProcess,
-      Set<String> handlers)
+      Performance performance, List<String> caveats, List<Alarm> alarms, boolean usedProcess)
       implements Attempt {}
 
   /** Another arrangement may do better. */
@@ -140,8 +136,16 @@ final class Explorer {
       campaign.add(new Entry.Planned(List.of(candidate.trial())));
     }
     List<String> caveats = made.caveats().stream().map(campaign.redaction()::text).toList();
-    campaign.add(new Entry.Tried(candidate.trial(), made.runs(), caveats, made.alarms()));
-    made.handlers()
+    new SequentialOutcomes(script, campaign.redaction())
+        .of(made.performance().samples())
+        .forEach(campaign::add);
+    if (made.usedProcess()) {
+      campaign.addOnce(new Entry.UsedProcess(candidate.trial()));
+    }
+    campaign.add(
+        new Entry.Tried(candidate.trial(), made.performance().runs(), caveats, made.alarms()));
+    made.performance()
+        .handlers()
         .forEach(
             handler -> campaign.addOnce(new Entry.Notified(handler, script.host().call().name())));
     campaign.tried().add(candidate.key());
@@ -202,13 +206,12 @@ final class Explorer {
             "whether an idempotency key or the ID of a task is too broad, except for a message with"
                 + " a field such as id or eventId");
       }
-      if (!made.handlers().isEmpty()) {
+      if (!made.performance().handlers().isEmpty()) {
         caveats.add(
             "a request that overlaps a task or a saga, and a second fault during a retry or a"
                 + " compensation");
       }
-      return new Made(
-          made.runs(), List.copyOf(caveats), made.alarms(), made.usedProcess(), made.handlers());
+      return new Made(made.performance(), List.copyOf(caveats), made.alarms(), made.usedProcess());
     }
   }
 
@@ -237,12 +240,7 @@ final class Explorer {
         return new Unfit(vacuity.get());
       }
       List<Alarm> doubts = ofDoubts(script, compared.doubts(), alarms);
-      return new Made(
-          performance.runs(),
-          caveats(script, passed),
-          doubts,
-          stage.usedProcess(),
-          performance.handlers());
+      return new Made(performance, caveats(script, passed), doubts, stage.usedProcess());
     } catch (AssertionError failure) {
       Alarm alarm =
           failure.getCause() instanceof Violation violation
@@ -250,8 +248,7 @@ final class Explorer {
               : alarms.of(failure);
       List<Alarm> all = new ArrayList<>(List.of(alarm));
       all.addAll(ofDoubts(script, EarlierDoubts.of(failure), alarms));
-      return new Made(
-          performance.runs(), List.of(), all, stage.usedProcess(), performance.handlers());
+      return new Made(performance, List.of(), all, stage.usedProcess());
     }
   }
 

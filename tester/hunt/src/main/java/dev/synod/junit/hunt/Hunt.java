@@ -190,6 +190,7 @@ public final class Hunt {
   /** Says how the start of an application without its tests has ended. */
   public static void launched(String application, List<String> notes, @Nullable String failure) {
     String cause = failure == null ? null : campaign().redaction().text(failure);
+    campaign().markLaunched();
     campaign().add(new Entry.Launched(application, notes, cause));
   }
 
@@ -292,6 +293,9 @@ public final class Hunt {
   private void plan() {
     for (Recorded next = arrived.poll(); next != null; next = arrived.poll()) {
       planner.add(next);
+      if (campaign.focus().operations().contains(next.call().name())) {
+        planner.addVariations(next);
+      }
     }
     List<Candidate> fresh = planner.take();
     planner.unshared().forEach(pair -> add(new Entry.Unshared(pair)));
@@ -305,6 +309,7 @@ public final class Hunt {
   private void announce(List<Candidate> candidates) {
     List<Candidate> wanted =
         candidates.stream()
+            .filter(each -> campaign.focus().includes(each.trial()))
             .filter(each -> !campaign.tried().contains(each.key()))
             .filter(each -> each.trial().instances() <= campaign.instances())
             .toList();
@@ -325,6 +330,9 @@ public final class Hunt {
               new Entry.Schema(
                   schema.engine(), generated, schema.unusedMigrations(), schema.otherEngines()));
       database.ifPresent(campaign::addOnce);
+      if (!campaign.isLaunched() && !application.database().isTemporary()) {
+        campaign.addOnce(new Entry.LastingDatabase());
+      }
     } catch (Obstacle.Met unreadable) {
       omitted("the origin of the schema", unreadable.obstacle().reason());
     }

@@ -11,12 +11,15 @@ import dev.synod.junit.hunt.plan.Step;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.run.LibraryCalls;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.junit.serial.Operations;
 import dev.synod.junit.spring.Instance;
 import dev.synod.junit.spring.Instances;
 import dev.synod.patterns.schedule.Occurrence;
 import dev.synod.patterns.task.TaskQueues;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +34,7 @@ final class Performance {
   private final ApplicationContext context;
   private final List<String> ignored;
   private final Set<String> handlers = new TreeSet<>();
+  private final Map<List<?>, Operations.Sample> samples = new LinkedHashMap<>();
   private long runs;
 
   Performance(Script script, ApplicationContext context, List<String> ignored) {
@@ -72,6 +76,15 @@ final class Performance {
     }
     library.exposedSteps().forEach(step -> Handlers.begunBy(step).ifPresent(handlers::add));
     run.assertSerializable(script.comparison(ignored));
+    Operations.of(Objects.requireNonNull(RunThreads.current()))
+        .sample()
+        .filter(each -> !each.order().isEmpty())
+        .ifPresent(each -> samples.putIfAbsent(List.of(each.order(), each.varied()), each));
+  }
+
+  /** Returns the first outcomes of each serial order that has run. */
+  Collection<Operations.Sample> samples() {
+    return samples.values();
   }
 
   private void enqueue(Instance instance, Step.Enqueue step) {

@@ -32,6 +32,18 @@ public final class HuntedDatabase {
     }
   }
 
+  /**
+   * Whether the database on which the context has started ends with this JVM, and is its only one.
+   */
+  public boolean isTemporary() {
+    try (Connection original = hunt.sources().getFirst().target().getConnection()) {
+      return hunt.sources().size() == 1
+          && (original.getMetaData().getURL().startsWith("jdbc:h2:mem:") || isOnTemporaryServer());
+    } catch (SQLException unknown) {
+      return false;
+    }
+  }
+
   /** Connects in auto-commit mode to the trials' clone during a trial, or else to the tests'. */
   public Connection connect() throws SQLException {
     Connection connection = hunt.sources().getFirst().getConnection();

@@ -1,6 +1,7 @@
 package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
+import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record Effect(
-    Kind kind, String target, @Nullable String key, boolean repeatable, Value payload) {
+    Kind kind, String target, @Nullable String key, boolean repeatable, Value payload)
+    implements Serializable {
 
   /** The way in which an effect left the application. */
   public enum Kind {

@@ -3,6 +3,7 @@ package dev.synod.junit.outcome;
 import dev.synod.core.api.Internal;
 import dev.synod.junit.outcome.Node.Leaf;
 import dev.synod.junit.outcome.Node.Place;
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *     because a job that runs at a fixed time of day may have computed them
  */
 @Internal
-public record LongNumbers(Set<String> steady, Set<String> ofJobs) {
+public record LongNumbers(Set<String> steady, Set<String> ofJobs) implements Serializable {
 
   /** Nothing is known, so that the form of a number decides. */
   public static final LongNumbers UNKNOWN = new LongNumbers(Set.of(), Set.of());

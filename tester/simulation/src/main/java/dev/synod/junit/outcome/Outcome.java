@@ -1,6 +1,7 @@
 package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
+import java.io.Serializable;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,11 +17,8 @@ import java.util.Map;
  */
 @Internal
 public record Outcome(
-    Rows before,
-    Rows after,
-    Map<String, Reply> replies,
-    List<Effect> effects,
-    LongNumbers numbers) {
+    Rows before, Rows after, Map<String, Reply> replies, List<Effect> effects, LongNumbers numbers)
+    implements Serializable {
 
   public Outcome {
     replies = Collections.unmodifiableMap(new LinkedHashMap<>(replies));

@@ -1,6 +1,7 @@
 package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
+import java.io.Serializable;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record Reply(
-    Kind kind, int status, Map<String, String> headers, Value body, @Nullable String exception) {
+    Kind kind, int status, Map<String, String> headers, Value body, @Nullable String exception)
+    implements Serializable {
 
   /** How a request ended. */
   public enum Kind {

@@ -1,6 +1,7 @@
 package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
  * @param tables all tables, including the empty ones
  */
 @Internal
-public record Rows(Instant time, List<Table> tables) {
+public record Rows(Instant time, List<Table> tables) implements Serializable {
 
   public Rows {
     tables = List.copyOf(tables);
@@ -57,7 +58,8 @@ public record Rows(Instant time, List<Table> tables) {
       String name,
       List<Column> columns,
       List<ForeignKey> foreignKeys,
-      List<List<Value>> rows) {
+      List<List<Value>> rows)
+      implements Serializable {
 
     public Table {
       columns = List.copyOf(columns);
@@ -82,7 +84,7 @@ public record Rows(Instant time, List<Table> tables) {
    * @param key whether the column is part of the primary key
    * @param generated whether the database fills it from an identity or a sequence
    */
-  public record Column(String name, boolean key, boolean generated) {
+  public record Column(String name, boolean key, boolean generated) implements Serializable {
 
     /** Returns a column that is neither a key nor generated. */
     public static Column plain(String name) {
@@ -97,7 +99,8 @@ public record Rows(Instant time, List<Table> tables) {
    * @param racy whether the engine lets concurrent transactions violate it, as H2 does
    */
   public record ForeignKey(
-      List<String> columns, String parent, List<String> parentColumns, boolean racy) {
+      List<String> columns, String parent, List<String> parentColumns, boolean racy)
+      implements Serializable {
 
     public ForeignKey {
       columns = List.copyOf(columns);

@@ -1,6 +1,7 @@
 package dev.synod.junit.outcome;
 
 import dev.synod.core.api.Internal;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collections;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * reports show a {@link Difference} instead.
  */
 @Internal
-public sealed interface Value {
+public sealed interface Value extends Serializable {
 
   /** SQL's and JSON's null. */
   Value NULL = new Null();

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -93,6 +94,27 @@ public final class Operations {
   /** Returns whether this run performs a serial order, on one instance and without faults. */
   public boolean isReference() {
     return turns != null;
+  }
+
+  /**
+   * The outcome of a serial order.
+   *
+   * @param order the names of the operations
+   * @param varied whether the run had the second of the two sets of random values
+   */
+  @Internal
+  public record Sample(List<String> order, boolean varied, Outcome outcome) {}
+
+  /**
+   * Returns the outcome of this run, if it has performed a serial order for a run without faults.
+   */
+  public Optional<Sample> sample() {
+    return turns != null
+            && observation != null
+            && turns.script.timing() == Script.Timing.PROMPT
+            && turns.script.model().faults().isEmpty()
+        ? Optional.of(new Sample(turns.script.order(), turns.varied, observation.outcome()))
+        : Optional.empty();
   }
 
   /** Notes that the application has several instances, whose jobs may race without any request. */

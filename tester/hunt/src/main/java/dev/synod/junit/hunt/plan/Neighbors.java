@@ -3,10 +3,15 @@ package dev.synod.junit.hunt.plan;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.Recorded;
+import dev.synod.junit.hunt.call.Secrets;
 import dev.synod.junit.hunt.call.Uncopyable;
+import dev.synod.junit.hunt.rows.StoredRow;
 import dev.synod.junit.outcome.KeyNames;
 import dev.synod.patterns.host.LibraryStep;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -16,6 +21,8 @@ import java.util.stream.Stream;
  * Calls that differ from a recorded one in a single value, which shows what a key or a lock covers.
  */
 final class Neighbors {
+
+  private static final int MOST_VARIED_VALUES = 6;
 
   private Neighbors() {}
 
@@ -51,6 +58,48 @@ final class Neighbors {
         .toList();
   }
 
+  /** Returns the call with the roles of two rows exchanged, if it changes two rows of one table. */
+  static List<Call> withSwappedRows(Recorded recorded) {
+    Call call = recorded.call();
+    List<StoredRow> rows = List.copyOf(recorded.rows().modified());
+    List<Call> swapped = new ArrayList<>();
+    for (int at = 1; at < rows.size() && swapped.isEmpty(); at++) {
+      StoredRow one = rows.get(at);
+      for (StoredRow other : rows.subList(0, at)) {
+        one.values()
+            .forEach((column, value) ->
+                other
+                    .at(column)
+                    .filter(rival ->
+                        one.table().equals(other.table())
+                            && !rival.equals(value)
+                            && call.values().containsAll(List.of(value, rival)))
+                    .flatMap(rival ->
+                        substituting(
+                            call,
+                            field ->
+                                Map.of(value, rival, rival, value)
+                                    .getOrDefault(field.value(), field.value())))
+                    .ifPresent(swapped::add));
+      }
+    }
+    return swapped;
+  }
+
+  /**
+   * Returns a call for each of the first values, beginning with the shortest, which are likely
+   * keys.
+   */
+  static List<Call> withEachValueVaried(Recorded recorded) {
+    return Traits.contentOf(recorded.call()).stream()
+        .distinct()
+        .filter(field -> !Secrets.isSecret(field.name()))
+        .sorted(Comparator.comparingInt(field -> field.value().length()))
+        .flatMap(field -> varying(recorded.call(), field::equals).stream())
+        .limit(MOST_VARIED_VALUES)
+        .toList();
+  }
+
   private static boolean hasPart(String name, String value) {
     return Pattern.compile("(?<!\\d)" + Pattern.quote(value) + "(?!\\d)").matcher(name).find();
   }
@@ -60,9 +109,12 @@ final class Neighbors {
   }
 
   private static Optional<Call> varying(Call call, Predicate<Call.Field> varied) {
+    return substituting(call, field -> varied.test(field) ? next(field.value()) : field.value());
+  }
+
+  private static Optional<Call> substituting(Call call, Call.Substitution substitution) {
     try {
-      return Optional.of(
-              call.with(field -> varied.test(field) ? next(field.value()) : field.value()))
+      return Optional.of(call.with(substitution))
           .filter(other -> !other.fields().equals(call.fields()));
     } catch (Uncopyable rejected) {
       return Optional.empty();

@@ -90,6 +90,22 @@ public final class Planner {
     candidate.placeAfter(number);
   }
 
+  /** Adds the races that show a lock with the wrong key, or locks in the wrong order. */
+  public void addVariations(Recorded recorded) {
+    if (!Traits.writes(recorded) || recorded.call() instanceof JobCall) {
+      return;
+    }
+    List<Call> others = new ArrayList<>(Neighbors.withSwappedRows(recorded));
+    if (Traits.readsWithoutLock(recorded)) {
+      others.addAll(Neighbors.withEachValueVaried(recorded));
+    }
+    int number = 0;
+    for (Call other : others) {
+      Script race = Scripts.race(recorded, recorded, other, List.of(List.of(other)));
+      offer("variation " + ++number + " " + Traits.path(recorded), Priority.UPDATERS, race, true);
+    }
+  }
+
   /** Returns the names of each two operations whose calls have shared a table, but no row. */
   public List<List<String>> unshared() {
     return List.copyOf(unshared);

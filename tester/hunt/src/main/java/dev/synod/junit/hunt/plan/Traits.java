@@ -1,6 +1,8 @@
 package dev.synod.junit.hunt.plan;
 
 import dev.synod.core.api.Internal;
+import dev.synod.core.sql.SqlShape;
+import dev.synod.core.sql.Tokens;
 import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.call.EndpointCall;
 import dev.synod.junit.hunt.call.Recorded;
@@ -86,6 +88,16 @@ public final class Traits {
     return executes(recorded, "update");
   }
 
+  /** Whether the call reads a table that it writes, and takes no row lock with that query. */
+  static boolean readsWithoutLock(Recorded recorded) {
+    return recorded.statements().stream()
+        .flatMap(sql -> SqlShape.of(new Tokens(sql, Tokens.Syntax.STANDARD), List.of()).stream())
+        .anyMatch(shape ->
+            !shape.writes()
+                && !shape.locking()
+                && !Collections.disjoint(shape.tables(), recorded.writes()));
+  }
+
   private static boolean executes(Recorded recorded, String verb) {
     return recorded.statements().stream()
         .anyMatch(sql -> sql.stripLeading().toLowerCase(Locale.ROOT).startsWith(verb));
@@ -130,7 +142,7 @@ public final class Traits {
         .anyMatch(each -> !Secrets.isSecret(each.name()) && !fields.contains(each));
   }
 
-  private static List<Call.Field> contentOf(Call call) {
+  static List<Call.Field> contentOf(Call call) {
     return call instanceof EndpointCall request ? request.contentFields() : call.fields();
   }
 

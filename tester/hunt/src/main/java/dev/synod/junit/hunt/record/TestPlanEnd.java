@@ -2,7 +2,9 @@ package dev.synod.junit.hunt.record;
 
 import dev.synod.core.api.Internal;
 import dev.synod.junit.hunt.Hunt;
+import dev.synod.junit.hunt.result.TestResults;
 import dev.synod.junit.spring.SimulatedApplication;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -64,6 +66,7 @@ public final class TestPlanEnd implements TestExecutionListener {
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    keepResult(test, result);
     TestSource source = isActive() ? test.getSource().orElse(null) : null;
     boolean failed = result.getStatus() == TestExecutionResult.Status.FAILED;
     if (source instanceof ClassSource type) {
@@ -91,6 +94,21 @@ public final class TestPlanEnd implements TestExecutionListener {
       Hunt.omitted(
           method.getClassName(),
           "it has @Simulated tests or lacks Spring Boot, so its ordinary tests are not recorded");
+    }
+  }
+
+  private static void keepResult(TestIdentifier test, TestExecutionResult result) {
+    String results = System.getProperty(SimulatedApplication.PROPERTY, "");
+    boolean passed = result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
+    if (results.isBlank() || (passed && !test.isTest())) {
+      return;
+    }
+    TestSource source = test.getSource().orElse(null);
+    if (source instanceof MethodSource method) {
+      TestResults.append(
+          Path.of(results), method.getClassName() + "#" + method.getMethodName(), passed);
+    } else if (source instanceof ClassSource type) {
+      TestResults.append(Path.of(results), type.getClassName(), passed);
     }
   }
 

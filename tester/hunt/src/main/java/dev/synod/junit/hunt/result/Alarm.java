@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param origins the lines that a report may point at, the innermost first; unlike the places, they
  *     have no effect on IDs
  * @param conditions sentences about what Synod has arranged, which production may never do
+ * @param writes the changes in the trace, from which a patch is derived
  */
 @Internal
 public record Alarm(
@@ -37,7 +38,8 @@ public record Alarm(
     List<Step> steps,
     boolean dependsOnMigrations,
     List<Place> origins,
-    List<String> conditions)
+    List<String> conditions,
+    List<Write> writes)
     implements Serializable {
 
   /** How sure the hunt is that this is a fault. Only a finding fails the command. */
@@ -171,6 +173,7 @@ public record Alarm(
         steps,
         dependsOnMigrations,
         origins,
+        List.of(),
         List.of());
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt.result;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.outcome.Outcome;
 import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +144,27 @@ public sealed interface Entry extends Serializable {
    * @param alarms empty if all runs were like a serial order
    */
   record Tried(Trial trial, long runs, List<String> caveats, List<Alarm> alarms) implements Entry {}
+
+  /**
+   * The calls of a trial have run one after the other. Reports must not show the outcomes, which
+   * have the rows of the tests.
+   *
+   * @param calls the names of the operations, in their order
+   * @param samples the outcomes with different random values
+   */
+  record Sequential(Trial trial, List<String> calls, List<Outcome> samples) implements Entry {
+
+    /** The name of the table in an outcome that has the arguments of the calls. */
+    public static final String ARGUMENTS = "the arguments";
+  }
+
+  /** A trial has used the locks or the memory of an instance, so a second one may matter. */
+  record UsedProcess(Trial trial) implements Entry {}
+
+  /**
+   * A context has started on a database that outlasts the tests, and would keep a new migration.
+   */
+  record LastingDatabase() implements Entry {}
 
   /** A context with this database has made a trial. */
   record TriedOn(Schema schema) implements Entry {}

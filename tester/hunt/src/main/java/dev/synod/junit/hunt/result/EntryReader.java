@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.result;
 
 import dev.synod.core.api.Internal;
 import dev.synod.core.fault.Advice;
+import dev.synod.junit.outcome.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
@@ -21,9 +22,12 @@ import java.util.stream.Stream;
 @Internal
 public final class EntryReader {
 
-  private static final ObjectInputFilter ONLY_ENTRIES =
+  /** Admits only the classes of which entries consist. */
+  public static final ObjectInputFilter ONLY_ENTRIES =
       ObjectInputFilter.Config.createFilter(
-          "maxdepth=20;"
+          "maxdepth=1000;java.math.*;java.time.*;"
+              + Outcome.class.getPackageName()
+              + ".*;"
               + Advice.class.getPackageName()
               + ".*;"
               + Entry.class.getPackageName()

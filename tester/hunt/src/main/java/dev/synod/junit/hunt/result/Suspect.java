@@ -2,6 +2,7 @@ package dev.synod.junit.hunt.result;
 
 import dev.synod.core.api.Internal;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  * @param operation a {@linkplain Operation#plainName plain name}
  */
 @Internal
-public record Suspect(Trial.Kind kind, String operation) {
+public record Suspect(Trial.Kind kind, String operation) implements Serializable {
 
   private static final String FILE = "suspects.txt";
 

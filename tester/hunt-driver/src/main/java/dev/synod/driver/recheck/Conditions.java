@@ -1,0 +1,343 @@
+package dev.synod.driver.recheck;
+
+import dev.synod.design.architecture.Formatting;
+import dev.synod.driver.report.ConfirmedFault;
+import dev.synod.driver.report.HuntResult;
+import dev.synod.findings.Acceptances;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Focus;
+import dev.synod.junit.hunt.result.Operation;
+import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.outcome.Exclusions;
+import dev.synod.review.findings.Wording;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The conditions under which a fault counts as fixed. */
+final class Conditions {
+
+  private final HuntRecord before;
+  private final Recheck.Run run;
+  private final HuntResult now;
+  private final Focus focus;
+  private final List<Entry.Tried> evidence;
+  private final List<Entry.Tried> triedBefore;
+  private final List<Entry.Tried> triedNow;
+
+  /**
+   * Creates the conditions for some operations.
+   *
+   * @param evidence the trials that showed the fault; empty if the operations only must not get
+   *     worse
+   */
+  Conditions(HuntRecord before, Recheck.Run run, Focus focus, List<Entry.Tried> evidence) {
+    this.before = before;
+    this.run = run;
+    this.now = run.report().result();
+    this.focus = focus;
+    this.evidence = evidence;
+    this.triedBefore =
+        before.all(Entry.Tried.class).stream().filter(each -> includes(each.trial())).toList();
+    this.triedNow =
+        now.all(Entry.Tried.class).stream().filter(each -> includes(each.trial())).toList();
+  }
+
+  private boolean includes(Trial trial) {
+    return focus.includes(trial) || showedFault(trial);
+  }
+
+  private boolean showedFault(Trial trial) {
+    return !TrialGroup.of(trial).among(evidence).isEmpty();
+  }
+
+  Recheck check() {
+    Stream<Recheck> alarms =
+        ConfirmedFault.in(run.report()).stream()
+            .flatMap(fault ->
+                fault.evidence().stream()
+                    .filter(each -> includes(each.trial()))
+                    .map(each -> rateAlarm(fault, each.trial(), each.alarms().getFirst())));
+    if (now.isAborted() || now.end() == HuntResult.End.OUT_OF_TIME || !now.pending().isEmpty()) {
+      String remedy = now.isAborted() ? String.join(" ", now.notes()) : "Raise --time-limit.";
+      return alarms.reduce(
+          Recheck.doubt(
+              ("The search is unfinished, because " + now.whyCutShort() + ". " + remedy).strip()),
+          Recheck::and);
+    }
+    Recheck reach =
+        Recheck.all(
+            focus.operations().stream().map(this::checkReach),
+            "Still reached: " + String.join(", ", focus.operations()) + ".");
+    if (reach.result() != Recheck.Result.FIXED) {
+      return alarms.reduce(reach, Recheck::and).and(checkTests());
+    }
+    Stream<Recheck> gaps =
+        Stream.concat(
+            triedBefore.stream().map(each -> checkRepeated(each.trial())),
+            now.all(Entry.NotTried.class).stream()
+                .filter(each -> includes(each.trial()))
+                .map(this::rateSkipped));
+    String passed =
+        "No %s, and no new server error or deadlock, in %s (%d on two instances)."
+            .formatted(
+                evidence.isEmpty() ? "new finding" : "finding",
+                Formatting.count(triedNow.size(), "trial"),
+                triedNow.stream().filter(each -> each.trial().instances() > 1).count());
+    return reach
+        .and(Recheck.all(Stream.concat(alarms, gaps), passed))
+        .and(compareSequentialCalls())
+        .and(checkTests())
+        .and(limits());
+  }
+
+  private Recheck checkReach(String operation) {
+    Set<Entry.Use> earlier = usesOf(operation, before.all(Entry.Called.class));
+    Set<Entry.Use> uses = usesOf(operation, now.all(Entry.Called.class));
+    if (uses.contains(Entry.Use.WROTE) || (!uses.isEmpty() && !earlier.contains(Entry.Use.WROTE))) {
+      return Recheck.EMPTY;
+    }
+    if (!uses.isEmpty()) {
+      return Recheck.failure(
+          operation
+              + (uses.equals(Set.of(Entry.Use.REFUSED))
+                  ? " no longer succeeds."
+                  : " no longer writes anything."));
+    }
+    return now.all(Entry.NotGenerated.class).stream()
+        .filter(each -> each.operation().equals(operation))
+        .findFirst()
+        .filter(any ->
+            before.all(Entry.Called.class).stream()
+                .anyMatch(
+                    each -> each.operation().equals(operation) && Trial.isGenerated(each.test())))
+        .map(each -> Recheck.failure(operation + " is no longer reached: " + each.reason() + "."))
+        .orElse(
+            Recheck.doubt(
+                "Nothing calls "
+                    + operation
+                    + " any longer. If it was renamed, or its test has changed, the record is"
+                    + " outdated; run a whole hunt."
+                    + (before.hadBuildArguments()
+                        ? " Check that the arguments after -- are those of the hunt."
+                        : "")));
+  }
+
+  private static Set<Entry.Use> usesOf(String operation, List<Entry.Called> calls) {
+    return calls.stream()
+        .filter(each -> each.operation().equals(operation))
+        .map(Entry.Called::use)
+        .collect(Collectors.toSet());
+  }
+
+  private Recheck rateAlarm(ConfirmedFault fault, Trial trial, Alarm alarm) {
+    TrialGroup group = TrialGroup.of(trial);
+    List<Entry.Tried> earlier = group.among(triedBefore);
+    String where = " in " + trial.title() + " (" + fault.name() + ")";
+    boolean finding = alarm.certainty() == Alarm.Certainty.FINDING;
+    if (has(group.among(evidence), alarm) || (finding && showedFault(trial))) {
+      return Recheck.failure("There is still a " + Wording.key(alarm.certainty()) + where + ".");
+    }
+    boolean known = has(earlier, alarm) && !showedFault(trial);
+    if (fault.accepted() || (known && (!finding || evidence.isEmpty()))) {
+      return Recheck.limit(
+          "the "
+              + (fault.accepted() ? "accepted " : "earlier ")
+              + Wording.key(alarm.certainty())
+              + " "
+              + fault.name()
+              + ", which remains");
+    }
+    if (finding) {
+      return Recheck.failure(
+          "There is "
+              + (known || earlier.isEmpty() ? "another" : "a new")
+              + " finding"
+              + where
+              + ".");
+    }
+    if (alarm.symptom() == Alarm.Symptom.ERROR) {
+      return rateError(trial, where, !earlier.isEmpty() && !has(earlier, alarm));
+    }
+    return alarm.certainty() == Alarm.Certainty.NOTE
+        ? Recheck.limit("the note " + fault.name())
+        : Recheck.doubt(
+            "There is an open question"
+                + where
+                + ". If it is harmless, accept it in "
+                + Acceptances.FILE
+                + ".");
+  }
+
+  /**
+   * No exception handler runs if a test calls a service method, so only endpoints show server
+   * errors.
+   */
+  private Recheck rateError(Trial trial, String where, boolean isNew) {
+    if (!callsService(trial)) {
+      return isNew
+          ? Recheck.failure("There is a new server error" + where + ".")
+          : Recheck.doubt(
+              "There is a server error"
+                  + where
+                  + ", which may be older than the change. Fix it, or accept it in "
+                  + Acceptances.FILE
+                  + ".");
+    }
+    return triedNow.stream()
+            .anyMatch(each ->
+                (evidence.isEmpty() || showedFault(each.trial())) && !callsService(each.trial()))
+        ? Recheck.limit("whether each caller handles the exception" + where)
+        : Recheck.doubt(
+            "A service method throws"
+                + where
+                + ". If its callers handle that, accept the note in "
+                + Acceptances.FILE
+                + ".");
+  }
+
+  private boolean callsService(Trial trial) {
+    return now.all(Entry.Called.class).stream()
+        .anyMatch(each ->
+            each.kind() == Operation.Kind.SERVICE && trial.operations().contains(each.operation()));
+  }
+
+  private static boolean has(List<Entry.Tried> trials, Alarm alarm) {
+    return trials.stream()
+        .flatMap(each -> each.alarms().stream())
+        .anyMatch(each ->
+            each.certainty() == alarm.certainty() && each.summary().equals(alarm.summary()));
+  }
+
+  /**
+   * A repair may move a check before the first write, after which a failing call needs no trial.
+   */
+  private Recheck checkRepeated(Trial trial) {
+    boolean stillRefused =
+        trial.kind() == Trial.Kind.REFUSAL
+            && now.all(Entry.Called.class).stream()
+                .anyMatch(each ->
+                    each.use() == Entry.Use.REFUSED
+                        && trial.operations().contains(each.operation())
+                        && trial.tests().contains(each.test()));
+    int instances =
+        evidence.stream().anyMatch(each -> each.trial().equals(trial)) && usedProcess(trial)
+            ? trial.instances()
+            : 1;
+    if (stillRefused
+        || TrialGroup.of(trial).among(triedNow).stream()
+            .anyMatch(each -> each.trial().instances() >= instances)) {
+      return Recheck.EMPTY;
+    }
+    Recheck partners =
+        trial.operations().stream().map(this::checkReach).reduce(Recheck.EMPTY, Recheck::and);
+    return partners.and(
+        showedFault(trial)
+            ? Recheck.doubt(
+                "The calls no longer give the trial "
+                    + trial.title()
+                    + ", which showed the fault. Run a whole hunt.")
+            : Recheck.limit(trial.title() + ", which the calls no longer give"));
+  }
+
+  private Recheck rateSkipped(Entry.NotTried skipped) {
+    Trial trial = skipped.trial();
+    TrialGroup group = TrialGroup.of(trial);
+    boolean required =
+        trial.instances() > 1
+            ? usedProcess(trial) && showedFault(trial)
+            : !group.among(triedBefore).isEmpty()
+                && countSkipped(group, now.all(Entry.NotTried.class))
+                    > countSkipped(group, before.all(Entry.NotTried.class));
+    return required
+        ? Recheck.doubt("The trial " + trial.title() + " could not be made: " + skipped.reason())
+        : Recheck.limit(trial.title() + ": " + skipped.reason());
+  }
+
+  private static long countSkipped(TrialGroup group, List<Entry.NotTried> all) {
+    return all.stream()
+        .filter(each -> group.has(each.trial()) && each.trial().instances() == 1)
+        .count();
+  }
+
+  private boolean usedProcess(Trial trial) {
+    return now.all(Entry.UsedProcess.class).stream()
+        .anyMatch(each -> TrialGroup.of(trial).has(each.trial()));
+  }
+
+  /**
+   * The repair of a failure, a retry or a job is meant to change what a repeated or a failing call
+   * does.
+   */
+  private Recheck compareSequentialCalls() {
+    boolean ofRace =
+        evidence.stream().allMatch(each -> each.trial().kind() == Trial.Kind.RACE)
+            && before.all(Entry.Called.class).stream()
+                .noneMatch(each ->
+                    each.kind() == Operation.Kind.JOB
+                        && focus.operations().equals(List.of(each.operation())));
+    List<Entry.Sequential> earlier =
+        before.all(Entry.Sequential.class).stream()
+            .filter(each -> includes(each.trial()) && each.trial().kind() != Trial.Kind.REFUSAL)
+            .filter(each ->
+                ofRace || (each.trial().kind() != Trial.Kind.RACE || showedFault(each.trial())))
+            .toList();
+    if (earlier.isEmpty()
+        && !evidence.isEmpty()
+        && evidence.getFirst().trial().kind() == Trial.Kind.REFUSAL) {
+      return Recheck.limit("a call that succeeds, because the hunt has made none");
+    }
+    return new SequentialComparison(Exclusions.of(run.ignored()))
+        .compare(earlier, now.all(Entry.Sequential.class));
+  }
+
+  Recheck checkTests() {
+    Set<String> earlier = before.testResults().passed();
+    Map<Boolean, List<String>> missing =
+        earlier.stream()
+            .filter(test -> !run.tests().passed().contains(test))
+            .collect(
+                Collectors.groupingBy(test ->
+                    run.tests().failed().contains(test)
+                        || run.tests().failed().contains(HuntResult.classOf(test))));
+    return earlier.isEmpty()
+        ? Recheck.limit("the project's tests, of which none passed before")
+        : Recheck.all(
+            missing.entrySet().stream()
+                .map(each ->
+                    each.getKey()
+                        ? Recheck.failure(
+                            "Tests that passed before now fail: "
+                                + String.join(", ", each.getValue())
+                                + ".")
+                        : Recheck.doubt(
+                            "Tests that passed before have not run: "
+                                + String.join(", ", each.getValue())
+                                + ". If they were renamed, the record is outdated.")),
+            "The tests that passed before still pass (" + earlier.size() + ").");
+  }
+
+  private Recheck limits() {
+    List<String> limits = new ArrayList<>();
+    if (triedNow.stream().allMatch(each -> each.trial().instances() == 1)) {
+      limits.add("two instances of the application");
+    }
+    if (!before.tests().isEmpty()) {
+      limits.add("the tests that --tests leaves out");
+    }
+    List<String> unreached = run.report().withoutCalls();
+    if (!unreached.isEmpty()) {
+      limits.add(
+          "the operations that no call reaches, which may use the same rows: "
+              + String.join(", ", unreached));
+    }
+    now.all(Entry.TriedOn.class)
+        .forEach(each -> limits.add("any database other than " + each.schema().engine()));
+    triedNow.forEach(each -> limits.addAll(each.caveats()));
+    return limits.stream().map(Recheck::limit).reduce(Recheck.EMPTY, Recheck::and);
+  }
+}

@@ -1,0 +1,147 @@
+package dev.synod.driver.recheck;
+
+import dev.synod.driver.report.ConfirmedFault;
+import dev.synod.driver.report.Report;
+import dev.synod.driver.runner.TestRun;
+import dev.synod.driver.runner.TestSelection;
+import dev.synod.driver.runner.UnusableProjectException;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.EntryReader;
+import dev.synod.junit.hunt.result.Suspect;
+import dev.synod.junit.hunt.result.TestResults;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * What a hunt leaves in the build directory for a recheck.
+ *
+ * @param tests the patterns that selected the test classes
+ * @param properties the options of the hunt, as its JVMs got them
+ * @param hadBuildArguments the arguments themselves are not kept, because they may be secrets
+ * @param suspects these decide the order in which requests are generated
+ */
+public record HuntRecord(
+    List<String> tests,
+    Map<String, String> properties,
+    boolean hadBuildArguments,
+    List<Suspect> suspects,
+    List<ConfirmedFault> faults,
+    List<Entry> entries,
+    TestResults testResults)
+    implements Serializable {
+
+  public static final String FILE = "hunt.record";
+
+  /** Changes whenever the same code would give another record. */
+  private static final int FORMAT = 1;
+
+  private static final String REMEDY =
+      " Run synod hunt on the code before the repair, for example after git stash, and then recheck"
+          + " the repaired code.";
+
+  public static HuntRecord of(TestRun run, Report report, TestResults tests) {
+    return new HuntRecord(
+        run.tests().patterns(),
+        run.properties(),
+        !run.arguments().isEmpty(),
+        report.result().suspicions().suspects(),
+        ConfirmedFault.in(report),
+        report.result().entries(),
+        tests);
+  }
+
+  /** Writes a file that only its owner can read, because it has rows of the tests. */
+  public void write(Path file, String version) throws IOException {
+    Path temporary = Files.createTempFile(file.toAbsolutePath().getParent(), FILE, "");
+    try (ObjectOutputStream out =
+        new ObjectOutputStream(new GZIPOutputStream(Files.newOutputStream(temporary)))) {
+      out.writeUTF(version + " " + FORMAT);
+      out.writeObject(this);
+    }
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /**
+   * Reads a record, and throws an {@link UnusableProjectException} if it is missing or outdated.
+   */
+  public static HuntRecord read(Path file, String version) {
+    if (!Files.exists(file)) {
+      throw new UnusableProjectException(
+          "--recheck: there is no record of an earlier hunt in "
+              + file
+              + "; a clean build deletes it."
+              + REMEDY);
+    }
+    try (InputStream bytes = Files.newInputStream(file);
+        ObjectInputStream in = new ObjectInputStream(new GZIPInputStream(bytes))) {
+      if (!in.readUTF().equals(version + " " + FORMAT)) {
+        throw new UnusableProjectException(
+            "--recheck: another version of Synod has written " + file + "." + REMEDY);
+      }
+      in.setObjectInputFilter(next ->
+          next.serialClass() == HuntRecord.class || next.serialClass() == ConfirmedFault.class
+              ? ObjectInputFilter.Status.ALLOWED
+              : EntryReader.ONLY_ENTRIES.checkInput(next));
+      return (HuntRecord) in.readObject();
+    } catch (IOException | ClassNotFoundException | ClassCastException damaged) {
+      throw new UnusableProjectException(
+          "--recheck: " + file + " is damaged or cannot be read." + REMEDY);
+    }
+  }
+
+  /**
+   * Returns the fault with an ID, and throws an {@link UnusableProjectException} if there is none.
+   */
+  public ConfirmedFault fault(String id) {
+    return faults.stream()
+        .filter(each -> each.names().contains(id))
+        .min(Comparator.comparingInt(each -> each.names().indexOf(id)))
+        .orElseThrow(() ->
+            new UnusableProjectException(
+                "--recheck: the latest hunt has not found \"%s\". %sEach hunt replaces the record.%s"
+                    .formatted(
+                        id,
+                        faults.isEmpty()
+                            ? ""
+                            : faults.stream()
+                                .map(ConfirmedFault::name)
+                                .collect(Collectors.joining(", ", "Its IDs are: ", ". ")),
+                        REMEDY)));
+  }
+
+  /**
+   * Returns the applications, and the test classes that have passed a test or made a call. The
+   * context of any other class may fail only after it has migrated a lasting database.
+   */
+  public TestSelection workingTests() {
+    Stream<String> ofTests =
+        Stream.concat(
+                testResults.passed().stream(),
+                all(Entry.Called.class).stream().map(Entry.Called::test))
+            .map(test -> test.split("[#$]", 2)[0]);
+    return new TestSelection(tests)
+        .narrowedTo(
+            Stream.concat(
+                    ofTests, all(Entry.Launched.class).stream().map(Entry.Launched::application))
+                .distinct()
+                .toList());
+  }
+
+  public <T extends Entry> List<T> all(Class<T> type) {
+    return entries.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+}

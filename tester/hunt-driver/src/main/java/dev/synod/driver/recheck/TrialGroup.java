@@ -1,0 +1,25 @@
+package dev.synod.driver.recheck;
+
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Trial;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The trials of one kind and the same operations. Unlike a single trial, a group outlasts a change
+ * of the code.
+ */
+record TrialGroup(Trial.Kind kind, Set<String> operations) {
+
+  static TrialGroup of(Trial trial) {
+    return new TrialGroup(trial.kind(), Set.copyOf(trial.operations()));
+  }
+
+  boolean has(Trial trial) {
+    return equals(of(trial));
+  }
+
+  List<Entry.Tried> among(List<Entry.Tried> tried) {
+    return tried.stream().filter(each -> has(each.trial())).toList();
+  }
+}

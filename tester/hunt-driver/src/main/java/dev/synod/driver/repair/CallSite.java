@@ -1,0 +1,135 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.EnhancedForLoopTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import dev.synod.review.application.syntax.JavaType;
+import dev.synod.review.application.syntax.SourceType.Field;
+import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** An invocation of a method, or a reference to one, within a method. */
+record CallSite(Method method, ExpressionTree tree) {
+
+  static List<CallSite> in(Method method) {
+    return Node.of(method).find(ExpressionTree.class).stream()
+        .filter(each -> each instanceof MethodInvocationTree || each instanceof MemberReferenceTree)
+        .map(each -> new CallSite(method, each))
+        .toList();
+  }
+
+  Node node() {
+    return new Node(method.owner(), tree);
+  }
+
+  private ExpressionTree selector() {
+    return tree instanceof MethodInvocationTree call ? call.getMethodSelect() : tree;
+  }
+
+  String name() {
+    return switch (selector()) {
+      case MemberSelectTree select -> select.getIdentifier().toString();
+      case MemberReferenceTree reference -> reference.getName().toString();
+      default -> selector().toString();
+    };
+  }
+
+  int endOfName() {
+    return node().at(selector()).end();
+  }
+
+  /** Returns the expression before the dot, which is {@code this} if there is none. */
+  String receiver() {
+    return switch (selector()) {
+      case MemberSelectTree select -> select.getExpression().toString();
+      case MemberReferenceTree reference -> reference.getQualifierExpression().toString();
+      default -> "this";
+    };
+  }
+
+  /** Returns the type of the receiver, if the receiver is the object itself or a variable. */
+  JavaType target() {
+    JavaType own = method.owner().type();
+    return receiver().equals("this")
+        ? own
+        : variable(receiver().replaceFirst("^this\\.", ""))
+            .map(each -> method.owner().resolve(each.getType(), own))
+            .orElse(JavaType.UNKNOWN);
+  }
+
+  /**
+   * Returns the latest declaration of a local variable or parameter before the call, or else a
+   * field.
+   */
+  Optional<VariableTree> variable(String name) {
+    return Node.of(method).find(VariableTree.class).reversed().stream()
+        .filter(each -> each.getName().contentEquals(name) && node().at(each).start() < endOfName())
+        .findFirst()
+        .or(() -> Optional.ofNullable(method.owner().type().fields().get(name)).map(Field::tree));
+  }
+
+  List<? extends ExpressionTree> arguments() {
+    return tree instanceof MethodInvocationTree call ? call.getArguments() : List.of();
+  }
+
+  /** Returns the declarations of the called method that the receiver's type has in the source. */
+  List<Method> declarations() {
+    return target().methods(name()).stream()
+        .filter(each -> tree instanceof MemberReferenceTree || each.arity() == arguments().size())
+        .toList();
+  }
+
+  /**
+   * Returns the text of the first argument, with a question mark for each part that is not
+   * constant.
+   */
+  String constantText() {
+    return arguments().isEmpty() ? "" : textOf(arguments().getFirst(), 0);
+  }
+
+  private String textOf(@Nullable ExpressionTree expression, int depth) {
+    return switch (expression) {
+      case LiteralTree literal -> String.valueOf(literal.getValue());
+      case BinaryTree sum ->
+          textOf(sum.getLeftOperand(), depth) + textOf(sum.getRightOperand(), depth);
+      case IdentifierTree name when depth < 4 ->
+          textOf(
+              variable(name.toString()).map(VariableTree::getInitializer).orElse(null), depth + 1);
+      case null, default -> "?";
+    };
+  }
+
+  /**
+   * Returns the loops around the call, and the calls that apply it to each element of a collection.
+   */
+  List<Tree> loops() {
+    List<Tree> loops = new ArrayList<>();
+    Tree inner = tree;
+    for (Tree each : node().ancestors()) {
+      boolean function =
+          inner instanceof LambdaExpressionTree || inner instanceof MemberReferenceTree;
+      if (switch (each) {
+        case EnhancedForLoopTree loop -> inner.equals(loop.getStatement());
+        case MethodInvocationTree call ->
+            function
+                && call.getMethodSelect().toString().matches("(?s).*([sS]tream[(.].*|\\.forEach)");
+        default -> each.getKind().name().endsWith("_LOOP");
+      }) {
+        loops.add(each);
+      }
+      inner = each;
+    }
+    return loops;
+  }
+}

@@ -1,0 +1,181 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.VariableTree;
+import dev.synod.review.application.syntax.SourceType;
+import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An exception handler that turns a lost conflict into status 409. */
+enum ConflictHandler {
+  CONCURRENT_CHANGE(
+      "ConcurrencyFailure",
+      "Another request changed the same data. Try again.",
+      "a deadlock or a lock timeout"),
+  VIOLATED_CONSTRAINT(
+      "DataIntegrityViolation",
+      "The request conflicts with existing data.",
+      "the violation of any other constraint"),
+  DUPLICATE_KEY(
+      "DuplicateKey",
+      "The request conflicts with existing data.",
+      "the violation of any other unique key");
+
+  private static final String WEB = "org.springframework.web.bind.annotation.";
+  private static final String STATUS = "org.springframework.http.HttpStatus";
+  private static final String PROBLEM = "org.springframework.http.ProblemDetail";
+
+  private final String failure;
+  private final String message;
+  private final String others;
+
+  ConflictHandler(String failure, String message, String others) {
+    this.failure = failure;
+    this.message = message;
+    this.others = others;
+  }
+
+  private String exception() {
+    return "org.springframework.dao." + failure + "Exception";
+  }
+
+  /** The handler goes beside that of all exceptions, which would otherwise take precedence. */
+  void addTo(Draft draft) {
+    List<Method> handlers =
+        draft
+            .source
+            .methods()
+            .filter(each ->
+                each.annotations().has("ExceptionHandler")
+                    && (each.owner().annotations().has("RestControllerAdvice")
+                        || each.owner().annotations().has("ControllerAdvice")))
+            .toList();
+    if (handlers.stream().anyMatch(each -> handles(each, failure + "Exception"))) {
+      return;
+    }
+    draft.addCost("The new handler also responds with status 409 to " + others + ".");
+    Method general =
+        handlers.stream()
+            .min(
+                Comparator.comparing(
+                    each -> !handles(each, "Exception|RuntimeException|Throwable")))
+            .orElse(null);
+    if (general == null) {
+      addClass(draft);
+      return;
+    }
+    SourceType advice = general.owner();
+    handlers.stream()
+        .filter(each -> each.owner().equals(advice) && isPlain(each))
+        .min(Comparator.comparing(each -> !each.tree().toString().contains("CONFLICT")))
+        .ifPresentOrElse(
+            model -> draft.insertAfter(Node.of(model), copyOf(model, draft)),
+            () -> draft.addMember(advice, method(type -> draft.use(advice, type))));
+  }
+
+  private static boolean handles(Method handler, String names) {
+    return Stream.concat(
+            handler
+                .annotations()
+                .find("ExceptionHandler")
+                .orElseThrow()
+                .values("value", "exception")
+                .stream(),
+            handler.tree().getParameters().stream().map(each -> each.getType().toString()))
+        .anyMatch(each -> each.matches(names));
+  }
+
+  /**
+   * Returns whether a handler builds the project's error response from nothing but a status and a
+   * message.
+   */
+  private static boolean isPlain(Method handler) {
+    if (handler.arity() == 0
+        || !handler.tree().getParameters().getFirst().getType().toString().endsWith("Exception")) {
+      return false;
+    }
+    String name = handler.tree().getParameters().getFirst().getName().toString();
+    String rest =
+        handler
+            .tree()
+            .getBody()
+            .toString()
+            .replace(name + ".getMessage()", "")
+            .replaceAll("HttpStatus\\.\\w+|\"[a-z]+\",", "");
+    return handler.tree().toString().contains("HttpStatus.")
+        && !Pattern.compile(
+                "\"|\\b(\\d+|[A-Z_]{3,}|badRequest|notFound|" + Pattern.quote(name) + ")\\b")
+            .matcher(rest)
+            .find();
+  }
+
+  private String copyOf(Method model, Draft draft) {
+    VariableTree parameter = model.tree().getParameters().getFirst();
+    Node annotation =
+        Node.of(model).at(model.annotations().find("ExceptionHandler").orElseThrow().tree());
+    Node type = annotation.at(parameter.getType());
+    String name = draft.use(model.owner(), exception());
+    return draft
+        .copyOf(
+            Node.of(model),
+            List.of(
+                new Draft.Edit(
+                    annotation.start(), annotation.end(), "@ExceptionHandler(" + name + ".class)"),
+                draft.rename(model, "handle" + failure),
+                new Draft.Edit(type.start(), type.end(), name)))
+        .replaceAll("HttpStatus\\.[A-Z_]+", "HttpStatus.CONFLICT")
+        .replace(parameter.getName() + ".getMessage()", '"' + message + '"');
+  }
+
+  private String method(UnaryOperator<String> use) {
+    return "@%s(%s.class)\npublic %s handle%s() {\n\freturn %3$s.forStatusAndDetail(\n\f\f\f%5$s.CONFLICT, \"%6$s\");\n}"
+        .formatted(
+            use.apply(WEB + "ExceptionHandler"),
+            use.apply(exception()),
+            use.apply(PROBLEM),
+            failure,
+            use.apply(STATUS),
+            message);
+  }
+
+  private void addClass(Draft draft) {
+    List<SourceType> applications =
+        draft
+            .source
+            .types()
+            .filter(each -> each.annotations().has("SpringBootApplication"))
+            .toList();
+    SourceType controller =
+        draft
+            .source
+            .types()
+            .filter(each -> each.annotations().has("RestController"))
+            .findFirst()
+            .orElseThrow(() ->
+                new Declined(
+                    "the project has no REST controller that could respond to a conflict"));
+    Declined.when(
+        applications.size() != 1,
+        "the build has no single application that could handle a conflict");
+    String name = failure + "Handler";
+    String imports =
+        Stream.of(
+                exception(),
+                STATUS,
+                PROBLEM,
+                WEB + "ExceptionHandler",
+                WEB + "RestControllerAdvice")
+            .map(each -> "import " + each + ";\n")
+            .collect(Collectors.joining());
+    String body = method(type -> type.substring(type.lastIndexOf('.') + 1)).replace("\n", "\n\f");
+    draft.create(
+        Node.of(applications.getFirst()).file().resolveSibling(name + ".java"),
+        "package %s;\n\n%s\n@RestControllerAdvice\nclass %s {\n\n\f%s\n}\n"
+            .formatted(applications.getFirst().file().unit().getPackageName(), imports, name, body),
+        Node.of(controller).file());
+  }
+}

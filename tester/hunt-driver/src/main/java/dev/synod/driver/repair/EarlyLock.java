@@ -1,0 +1,32 @@
+package dev.synod.driver.repair;
+
+import java.util.stream.Collectors;
+
+/**
+ * Locks an entity before its query, which stays as it is because a test stubs it. The query then
+ * returns the locked entity.
+ */
+record EarlyLock(Lookup lookup, Entity entity) implements SourceRepair {
+
+  @Override
+  public void applyTo(Draft draft) {
+    Node statement = lookup.use().node().statement();
+    String repository =
+        lookup
+            .receiverAt(0)
+            .orElseThrow(() ->
+                new Declined(
+                    "a test stubs "
+                        + lookup.use().name()
+                        + ", and would have to stub its locking form"));
+    String arguments =
+        lookup.query().arguments().stream()
+            .map(each -> lookup.argumentAt(each, 0, statement))
+            .collect(Collectors.joining(", "));
+    draft.insertBefore(
+        statement,
+        "// Lock before reading, so that no concurrent change is overwritten.\n%s.%s(%s);"
+            .formatted(repository, LockingQueries.addFinder(lookup, entity, draft), arguments));
+    draft.addCost(lookup.cost());
+  }
+}

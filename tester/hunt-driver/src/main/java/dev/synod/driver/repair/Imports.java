@@ -1,0 +1,76 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.ImportTree;
+import com.sun.source.tree.Tree;
+import dev.synod.review.application.syntax.SourceType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The imports that repairs add to one file. Each goes beside the most similar one, in alphabetical
+ * order.
+ */
+final class Imports {
+
+  private final Node type;
+  private final List<? extends ImportTree> present;
+  private final Set<String> added = new TreeSet<>();
+
+  Imports(SourceType type) {
+    this.type = Node.of(type);
+    this.present =
+        type.file().unit().getImports().stream().filter(each -> !each.isStatic()).toList();
+  }
+
+  /**
+   * Returns the simple name of a type, or its qualified name if the simple one means another type.
+   */
+  String use(String qualified) {
+    String simple = qualified.substring(qualified.lastIndexOf('.') + 1);
+    String known = type.owner().resolve(simple).name();
+    if (!known.equals(simple)) {
+      return known.equals(qualified) ? simple : qualified;
+    }
+    if (present.stream().noneMatch(each -> nameOf(each).replace("*", simple).equals(qualified))) {
+      added.add(qualified);
+    }
+    return simple;
+  }
+
+  List<Draft.Edit> edits() {
+    if (present.isEmpty() && !added.isEmpty()) {
+      Tree header = type.owner().file().unit().getPackage();
+      String lines =
+          added.stream().map(each -> "import " + each + ";").collect(Collectors.joining("\n"));
+      int at = header == null ? 0 : type.at(header).end();
+      return List.of(new Draft.Edit(at, at, header == null ? lines + "\n\n" : "\n\n" + lines));
+    }
+    return added.stream().map(this::place).toList();
+  }
+
+  private Draft.Edit place(String name) {
+    int most = present.stream().mapToInt(each -> commonParts(each, name)).max().orElseThrow();
+    List<? extends ImportTree> similar =
+        present.stream().filter(each -> commonParts(each, name) == most).toList();
+    return similar.stream()
+        .filter(each -> nameOf(each).compareTo(name) > 0)
+        .findFirst()
+        .map(type::at)
+        .map(next -> new Draft.Edit(next.start(), next.start(), "import " + name + ";\n"))
+        .orElseGet(() -> {
+          int end = type.at(similar.getLast()).end();
+          return new Draft.Edit(end, end, "\nimport " + name + ";");
+        });
+  }
+
+  private static int commonParts(ImportTree one, String other) {
+    return Arrays.mismatch(nameOf(one).split("\\.", -1), other.split("\\.", -1));
+  }
+
+  private static String nameOf(ImportTree each) {
+    return each.getQualifiedIdentifier().toString();
+  }
+}

@@ -1,0 +1,145 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.ParameterizedTypeTree;
+import com.sun.source.tree.Tree;
+import dev.synod.report.html.Words;
+import dev.synod.review.application.syntax.Annotation;
+import dev.synod.review.application.syntax.SourceType;
+import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Writes the locking form of a query. */
+final class LockingQueries {
+
+  /** PostgreSQL or H2 refuses to lock the rows of such a query. */
+  private static final Pattern UNLOCKABLE =
+      Pattern.compile(
+          "(?i)\\b(join|distinct|group\\s+by|union|new)\\b|\\b(sum|count|max|min|avg)\\s*\\(|;|--");
+
+  private LockingQueries() {}
+
+  /** Adds a locking copy of a repository's method, and returns the name of the copy. */
+  static String addFinder(Lookup lookup, Entity entity, Draft draft) {
+    CallSite query = lookup.query();
+    if (query.declarations().isEmpty()) {
+      return addFinderById(query, entity, draft);
+    }
+    Method finder = query.declarations().getFirst();
+    if (finder.annotations().has("Lock")) {
+      return finder.name();
+    }
+    String name =
+        finder.annotations().has("Query")
+            ? finder.name() + "ForUpdate"
+            : finder.name().replaceFirst("By", "LockedBy");
+    if (!hasFinder(query, name)) {
+      List<Draft.Edit> edits =
+          new ArrayList<>(List.of(lockFinder(finder, entity, draft), draft.rename(finder, name)));
+      finder
+          .annotations()
+          .find("Override")
+          .ifPresent(each -> edits.add(draft.remove(Node.of(finder).at(each.tree()))));
+      draft.insertAfter(Node.of(finder), draft.copyOf(Node.of(finder), edits));
+    }
+    return name;
+  }
+
+  /** Returns the edit that makes a repository's method lock its rows. */
+  static Draft.Edit lockFinder(Method finder, Entity entity, Draft draft) {
+    Node node = Node.of(finder);
+    Optional<Annotation> query = finder.annotations().find("Query");
+    boolean plain =
+        finder.annotations().all().stream()
+                .allMatch(each -> each.name().matches("Query|Override|No[nt]Null"))
+            && finder.returnType(finder.owner().type()).name().equals(entity.source().type().name())
+            && !finder.tree().getReturnType().toString().startsWith("Page")
+            && !finder.name().contains("Distinct");
+    Declined.when(
+        !plain || query.filter(each -> UNLOCKABLE.matcher(each.value("value")).find()).isPresent(),
+        finder.title()
+            + " has a join, a projection, a page or a cache, so it cannot simply lock its rows");
+    if (query.isPresent() && query.get().value("nativeQuery").equals("true")) {
+      return appendLock(
+          node.at(query.get().attribute("value").orElseThrow()), query.get().value("value"), draft);
+    }
+    return new Draft.Edit(
+        node.start(),
+        node.start(),
+        annotation(finder.owner(), draft) + "\n" + draft.source.indentOf(node));
+  }
+
+  private static String addFinderById(CallSite query, Entity entity, Draft draft) {
+    Declined.when(
+        !query.name().matches("find(All)?ById"),
+        query.receiver() + "." + query.name() + " has no locking form");
+    SourceType repository = Objects.requireNonNull(query.target().source());
+    List<? extends Tree> types =
+        repository.tree().getImplementsClause().stream()
+            .filter(ParameterizedTypeTree.class::isInstance)
+            .map(each -> ((ParameterizedTypeTree) each).getTypeArguments())
+            .filter(each -> each.size() == 2)
+            .findFirst()
+            .orElseThrow(
+                () -> new Declined(repository.title() + " does not name the type of its ID"));
+    String id = entity.id().name();
+    boolean one = query.name().equals("findById");
+    String name = "findLockedBy" + Words.capital(id) + (one ? "" : "InOrderBy" + Words.capital(id));
+    if (!hasFinder(query, name)) {
+      String parameter =
+          one
+              ? types.getLast() + " " + id
+              : "%s<%s> ids"
+                  .formatted(draft.use(repository, "java.util.Collection"), types.getLast());
+      draft.addMember(
+          repository,
+          "%s\n%s<%s> %s(%s);"
+              .formatted(
+                  annotation(repository, draft),
+                  draft.use(repository, one ? "java.util.Optional" : "java.util.List"),
+                  types.getFirst(),
+                  name,
+                  parameter));
+    }
+    return name;
+  }
+
+  private static boolean hasFinder(CallSite query, String name) {
+    List<Method> present = query.target().methods(name);
+    Declined.when(
+        present.stream().anyMatch(each -> !each.annotations().has("Lock")),
+        query.target().simpleName() + " already has a method " + name + " without a lock");
+    return !present.isEmpty();
+  }
+
+  private static String annotation(SourceType repository, Draft draft) {
+    return "@%s(%s.PESSIMISTIC_WRITE)"
+        .formatted(
+            draft.use(repository, "org.springframework.data.jpa.repository.Lock"),
+            draft.use(repository, "jakarta.persistence.LockModeType"));
+  }
+
+  /**
+   * Returns the edit that appends FOR UPDATE to an expression. A constant stays as it is for its
+   * other users.
+   */
+  static Draft.Edit appendLock(Node expression, String sql, Draft draft) {
+    Declined.when(
+        UNLOCKABLE.matcher(sql).find(),
+        "the query has a join, an aggregate or a comment, so it cannot simply lock its rows");
+    String clause = sql.strip().startsWith("SELECT") ? " FOR UPDATE" : " for update";
+    String text = draft.source.textOf(expression);
+    if (!text.endsWith("\"")) {
+      return new Draft.Edit(expression.end(), expression.end(), " + \"" + clause + "\"");
+    }
+    int end =
+        draft
+            .source
+            .read(expression.file())
+            .endBefore(expression.end() - (text.endsWith("\"\"\"") ? 3 : 1));
+    return new Draft.Edit(end, end, clause);
+  }
+}

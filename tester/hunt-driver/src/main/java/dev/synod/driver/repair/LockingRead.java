@@ -1,0 +1,105 @@
+package dev.synod.driver.repair;
+
+import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.lang.model.element.Modifier;
+
+/**
+ * Makes the query before a write lock its rows. A getter or a finder that has other callers is
+ * copied, because those may have no transaction, and should not wait.
+ */
+record LockingRead(Lookup lookup) implements SourceRepair {
+
+  private static final String SUFFIX = "ForUpdate";
+
+  @Override
+  public void applyTo(Draft draft) {
+    lock(0, draft).ifPresent(edit -> draft.add(lookup.use().node().file(), edit));
+    draft.addCost(lookup.cost());
+  }
+
+  /** Returns the name of the method that the operation calls after the repair. */
+  String nameIn(Draft draft) {
+    return lock(0, draft).map(Draft.Edit::text).orElse(lookup.use().name());
+  }
+
+  /** Returns the edit of a call, which needs none if the called method itself is changed. */
+  private Optional<Draft.Edit> lock(int index, Draft draft) {
+    CallSite call = lookup.calls().get(index);
+    if (call.equals(lookup.query())) {
+      return lockQuery(call, draft);
+    }
+    Method getter = lookup.calls().get(index + 1).method();
+    Declined.when(
+        !getter.annotations().all().stream()
+            .allMatch(each -> each.name().matches("Override|Transactional|No[nt]Null|Nullable")),
+        getter.title() + " has an annotation, such as a cache, that may bypass a lock");
+    List<Draft.Edit> edits = new ArrayList<>(lock(index + 1, draft).stream().toList());
+    getter
+        .annotations()
+        .find("Transactional")
+        .filter(each -> each.value("readOnly").equals("true"))
+        .ifPresent(each -> {
+          Node annotation = Node.of(getter).at(each.tree());
+          edits.add(
+              new Draft.Edit(
+                  annotation.start(), annotation.end(), "@" + each.tree().getAnnotationType()));
+        });
+    if (hasOnlyLockingCallers(getter, draft)) {
+      edits.forEach(each -> draft.add(Node.of(getter).file(), each));
+      return Optional.empty();
+    }
+    String name = getter.name() + SUFFIX;
+    Declined.when(
+        !getter.owner().type().methods(name).isEmpty(),
+        getter.owner().title() + " already has a method " + name);
+    edits.add(draft.rename(getter, name));
+    draft.insertAfter(Node.of(getter), draft.copyOf(Node.of(getter), edits));
+    getter.owner().type().methods(getter.name()).stream()
+        .filter(each -> each.tree().getBody() == null && each.arity() == getter.arity())
+        .forEach(each ->
+            draft.insertAfter(
+                Node.of(each), draft.copyOf(Node.of(each), List.of(draft.rename(each, name)))));
+    return Optional.of(Draft.rename(call, name));
+  }
+
+  private Optional<Draft.Edit> lockQuery(CallSite query, Draft draft) {
+    Entity entity = lookup.entity();
+    if (entity == null) {
+      return Optional.of(
+          LockingQueries.appendLock(
+              query.node().at(query.arguments().getFirst()), query.constantText(), draft));
+    }
+    Optional<Method> own =
+        query.declarations().stream()
+            .findFirst()
+            .filter(each -> hasOnlyLockingCallers(each, draft));
+    own.ifPresent(finder ->
+        draft.add(Node.of(finder).file(), LockingQueries.lockFinder(finder, entity, draft)));
+    return own.isPresent()
+        ? Optional.empty()
+        : Optional.of(Draft.rename(query, LockingQueries.addFinder(lookup, entity, draft)));
+  }
+
+  private static boolean hasOnlyLockingCallers(Method method, Draft draft) {
+    List<Lookup> locking =
+        draft.repairs.stream()
+            .filter(LockingRead.class::isInstance)
+            .map(each -> ((LockingRead) each).lookup())
+            .toList();
+    return (method.is(Modifier.PRIVATE)
+            || !draft.source.mentions(
+                ".*/src/((?!main/).*\\.java|.*\\.(kt|groovy))",
+                "\\." + Pattern.quote(method.name()) + "\\("))
+        && draft.source.callersOf(method).stream()
+            .allMatch(call ->
+                locking.stream()
+                    .anyMatch(each ->
+                        each.use().equals(call)
+                            || (each.calls().contains(call)
+                                && hasOnlyLockingCallers(call.method(), draft))));
+  }
+}

@@ -1,0 +1,138 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.EnhancedForLoopTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import dev.synod.review.application.syntax.SourceType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Locks several rows of one table in the order of their keys, before the first is read.
+ *
+ * @param lookups one that runs in a loop, or several
+ * @param index that of the calls in the method that knows all keys
+ */
+record OrderedLocks(List<Lookup> lookups, int index) implements SourceRepair {
+
+  private static final Pattern BY_KEY =
+      Pattern.compile(
+          "(?is).*\\s(from\\s+\\w+\\s+where\\s+\\w+\\s*=\\s*\\?)\\s*(for\\s+update\\s*)?");
+
+  @Override
+  public void applyTo(Draft draft) {
+    Lookup first = lookups.getFirst();
+    CallSite call = first.calls().get(index);
+    long loops =
+        lookups.stream()
+            .flatMap(each -> each.calls().stream().skip(index))
+            .mapToLong(each -> each.loops().size())
+            .sum();
+    Declined.when(
+        loops != (lookups.size() == 1 ? 1 : 0)
+            || lookups.stream().map(each -> lockOf(each, draft)).distinct().count() > 1,
+        unordered());
+    Node statement =
+        (loops == 0 ? call.node() : call.node().at(call.loops().getFirst())).statement();
+    List<String> keys =
+        lookups.stream().map(each -> each.argumentAt(keyOf(each), index, statement)).toList();
+    SourceType owner = call.method().owner();
+    List<String> steps =
+        new ArrayList<>(
+            loops == 0
+                ? List.of(
+                    draft.use(owner, "java.util.stream.Stream")
+                        + ".of("
+                        + String.join(", ", keys)
+                        + ")")
+                : streamOf(call, keys.getFirst()));
+    if (!keys.stream()
+        .allMatch(key ->
+            call.variable(key)
+                .map(VariableTree::getType)
+                .filter(type -> type.getKind() == Tree.Kind.PRIMITIVE_TYPE)
+                .isPresent())) {
+      steps.add("filter(" + draft.use(owner, "java.util.Objects") + "::nonNull)");
+    }
+    steps.addAll(List.of("sorted()", "forEach(" + lockOf(first, draft) + ");"));
+    draft.insertBefore(
+        statement,
+        "// Lock the rows in one order, so that concurrent requests cannot deadlock.\n"
+            + String.join("\n\f\f.", steps));
+    draft.addCost(first.cost());
+  }
+
+  private ExpressionTree keyOf(Lookup lookup) {
+    CallSite query = lookup.query();
+    if (query.name().equals("sql")
+        && query.node().ancestors().get(2) instanceof MethodInvocationTree parameter) {
+      query = new CallSite(query.method(), parameter);
+    }
+    Declined.when(
+        query.arguments().isEmpty() || (lookup.entity() != null && query.arguments().size() > 1),
+        unordered());
+    return query.arguments().getLast();
+  }
+
+  /** Returns a function that locks the row with a key. */
+  private String lockOf(Lookup lookup, Draft draft) {
+    Optional<String> receiver = lookup.receiverAt(index);
+    Entity entity = lookup.entity();
+    if (receiver.isPresent() && entity != null) {
+      return receiver.get() + "::" + LockingQueries.addFinder(lookup, entity, draft);
+    }
+    Matcher sql = BY_KEY.matcher(lookup.query().constantText());
+    if (receiver.isPresent() && sql.matches()) {
+      String from = sql.group(1).replaceAll("\\s+", " ");
+      String text =
+          from.startsWith("F")
+              ? "SELECT 1 " + from + " FOR UPDATE"
+              : "select 1 " + from + " for update";
+      return "rowKey -> "
+          + receiver.get()
+          + (lookup.query().name().equals("sql")
+              ? ".sql(\"" + text + "\").param(rowKey).query().listOfRows()"
+              : ".queryForList(\"" + text + "\", rowKey)");
+    }
+    Declined.when(index != lookup.level() || lookup.use().arguments().size() != 1, unordered());
+    LockingRead read = new LockingRead(lookup.fromUse());
+    return lookup.use().receiver()
+        + "::"
+        + (draft.repairs.contains(read) ? read.nameIn(draft) : lookup.use().name());
+  }
+
+  /** Returns the steps of a stream of the keys that a loop uses. */
+  private List<String> streamOf(CallSite call, String key) {
+    Tree loop = call.loops().getFirst();
+    String elements = "";
+    String element = "";
+    if (loop instanceof EnhancedForLoopTree each) {
+      elements = each.getExpression().toString();
+      element = each.getVariable().getName().toString();
+    } else if (loop instanceof MethodInvocationTree each
+        && each.getArguments().getFirst() instanceof LambdaExpressionTree function
+        && function.getParameters().size() == 1) {
+      elements = new CallSite(call.method(), each).receiver().replaceFirst("\\.stream\\(\\)$", "");
+      element = function.getParameters().getFirst().getName().toString();
+    }
+    Declined.when(
+        !elements.matches("[\\p{L}\\w]+(\\.[\\p{L}\\w]+\\(\\))*")
+            || !(key + ".").startsWith(element + "."),
+        unordered());
+    return key.equals(element)
+        ? List.of(elements + ".stream()")
+        : List.of(elements + ".stream()", "map(" + element + " -> " + key + ")");
+  }
+
+  private String unordered() {
+    return "%s changes several rows of %s, whose locks cannot be put in one order"
+        .formatted(
+            lookups.getFirst().calls().get(index).method().title(), lookups.getFirst().table());
+  }
+}

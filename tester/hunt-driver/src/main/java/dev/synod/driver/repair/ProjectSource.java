@@ -1,0 +1,169 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MethodTree;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.review.application.SourceReview;
+import dev.synod.review.application.operation.Effect;
+import dev.synod.review.application.operation.Operation;
+import dev.synod.review.application.syntax.JavaParser;
+import dev.synod.review.application.syntax.JavaType;
+import dev.synod.review.application.syntax.Program;
+import dev.synod.review.application.syntax.SourceType;
+import dev.synod.review.application.syntax.SourceType.Method;
+import dev.synod.review.source.Sources;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files of a project before any repair. */
+public final class ProjectSource {
+
+  private final Path root;
+  private final List<Path> files;
+  private final Program program;
+  private final List<SourceReview.Application> applications;
+  private final Map<Path, FileText> texts = new HashMap<>();
+  private final Map<String, List<CallSite>> calls;
+
+  /**
+   * Parses the main sources.
+   *
+   * @param files absolute paths below the root
+   * @param applications what a review of the same source has found
+   */
+  public ProjectSource(Path root, List<Path> files, List<SourceReview.Application> applications) {
+    this.root = root;
+    this.files = files;
+    this.applications = applications;
+    Sources sources = new Sources(List.of(root), any -> true);
+    files(".*/src/main/.*\\.java").forEach(each -> sources.add(each, false));
+    this.program = new Program(new JavaParser().parse(sources.all()));
+    this.calls =
+        methods()
+            .flatMap(each -> CallSite.in(each).stream())
+            .collect(Collectors.groupingBy(CallSite::name));
+  }
+
+  /** Returns the files whose path below the root, with a leading slash, matches a pattern. */
+  List<Path> files(String pattern) {
+    Pattern wanted = Pattern.compile(pattern);
+    return files.stream()
+        .filter(each ->
+            wanted
+                .matcher("/" + root.relativize(each).toString().replace(File.separatorChar, '/'))
+                .matches())
+        .toList();
+  }
+
+  /** Returns whether any of some files contains a match. */
+  boolean mentions(String paths, String pattern) {
+    return files(paths).stream()
+        .map(each -> read(each).text())
+        .anyMatch(Pattern.compile(pattern).asPredicate());
+  }
+
+  FileText read(Path file) {
+    return texts.computeIfAbsent(file, FileText::read);
+  }
+
+  String textOf(Node node) {
+    return read(node.file()).text().substring(node.start(), node.end());
+  }
+
+  String indentOf(Node node) {
+    return read(node.file()).indentAt(node.start());
+  }
+
+  /** Returns the indentation for a file that has none yet. */
+  String usualIndent() {
+    return types()
+        .flatMap(each -> read(Node.of(each).file()).indent().stream())
+        .findFirst()
+        .orElse("    ");
+  }
+
+  Stream<SourceType> types() {
+    return program.types();
+  }
+
+  Stream<Method> methods() {
+    return types().flatMap(ProjectSource::methodsOf);
+  }
+
+  static Stream<Method> methodsOf(SourceType type) {
+    return type.tree().getMembers().stream()
+        .filter(MethodTree.class::isInstance)
+        .flatMap(member ->
+            type.type().methods(((MethodTree) member).getName().toString()).stream()
+                .filter(each -> each.tree().equals(member)));
+  }
+
+  /** Returns the method that has the line of a frame. A lambda belongs to the method around it. */
+  Optional<Method> methodAt(Place place) {
+    return Stream.ofNullable(
+            program.byName(place.type().replaceFirst("\\$\\d.*", "").replace('$', '.')).source())
+        .flatMap(ProjectSource::methodsOf)
+        .filter(each -> Node.of(each).spans(place.line()))
+        .findFirst();
+  }
+
+  List<CallSite> callsOf(String name) {
+    return calls.getOrDefault(name, List.of());
+  }
+
+  /**
+   * Returns the calls that may reach a method, including those whose receiver has no known type.
+   */
+  List<CallSite> callersOf(Method method) {
+    JavaType owner = method.owner().type();
+    return callsOf(method.name()).stream()
+        .filter(each ->
+            each.tree() instanceof MemberReferenceTree || each.arguments().size() == method.arity())
+        .filter(each ->
+            !each.target().isKnown()
+                || owner.isSubtypeOf(each.target())
+                || each.target().isSubtypeOf(owner))
+        .toList();
+  }
+
+  /** Returns whether a test stubs a method, and would fail if the code called another one. */
+  boolean isStubbed(CallSite call) {
+    String type = Pattern.quote(call.target().simpleName());
+    return !call.receiver().equals("this")
+        && mentions(
+            ".*/src/(?!main/).*\\.java",
+            "(?s)(@Mock\\w*[^;{]*\\b"
+                + type
+                + "\\s|mock\\("
+                + type
+                + "\\.class).*\\."
+                + Pattern.quote(call.name())
+                + "\\(");
+  }
+
+  Optional<Entity> entityOf(String table) {
+    return types()
+        .filter(each -> each.annotations().has("Entity"))
+        .map(Entity::new)
+        .filter(each -> each.isStoredIn(table))
+        .findFirst();
+  }
+
+  /** Returns the operations that a review has found. */
+  Stream<Operation> operations() {
+    return applications.stream().flatMap(each -> each.operations().stream());
+  }
+
+  /** Returns whether an effect of an operation concerns a table. */
+  boolean concerns(Effect effect, String table) {
+    return Entity.isSameName(
+        effect.rows().table(), entityOf(table).map(Entity::name).orElse(table));
+  }
+}

@@ -1,0 +1,9 @@
+package dev.synod.driver.repair;
+
+/** A mechanical change. Equal repairs of several findings are applied once. */
+public sealed interface SourceRepair
+    permits LockingRead, EarlyLock, OrderedLocks, AddedTransaction, VersionColumn, UniqueKey {
+
+  /** Adds the edits and their cost to a draft, or throws {@link Declined}. */
+  void applyTo(Draft draft);
+}

@@ -1,0 +1,54 @@
+package dev.synod.driver.report;
+
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import java.io.Serializable;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A finding, a question or a note, as a recheck and a patch need it.
+ *
+ * @param names its IDs, beginning with the one that reports show
+ * @param evidence the trials that show it, each with one alarm, beginning with the example
+ */
+public record ConfirmedFault(
+    List<String> names, Alarm.Certainty certainty, boolean accepted, List<Entry.Tried> evidence)
+    implements Serializable {
+
+  /** Returns the faults of a report, the most serious first. */
+  public static List<ConfirmedFault> in(Report report) {
+    return report.findings().stream()
+        .map(cause ->
+            new ConfirmedFault(
+                cause.names(),
+                cause.certainty(),
+                cause.acceptance() != null,
+                Stream.concat(Stream.of(cause.example()), Cause.leading(cause.sightings()).stream())
+                    .distinct()
+                    .map(each -> new Entry.Tried(each.trial(), 0, List.of(), List.of(each.alarm())))
+                    .toList()))
+        .toList();
+  }
+
+  public String name() {
+    return names.getFirst();
+  }
+
+  /**
+   * Returns the operations at fault: those that fail against themselves, or else those of its
+   * pairs.
+   */
+  public List<String> operations() {
+    List<List<String>> all =
+        evidence.stream()
+            .map(each -> each.trial().operations().stream().distinct().toList())
+            .toList();
+    boolean alone = all.stream().anyMatch(each -> each.size() == 1);
+    return all.stream()
+        .filter(each -> !alone || each.size() == 1)
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+}

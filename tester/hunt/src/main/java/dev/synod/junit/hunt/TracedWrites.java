@@ -1,0 +1,121 @@
+package dev.synod.junit.hunt;
+
+import dev.synod.core.sql.RowKeys;
+import dev.synod.core.sql.SqlShape;
+import dev.synod.junit.diagnosis.Account;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.result.Write;
+import dev.synod.junit.trace.Event;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Pairs the writes in the trace of a failed run with the queries on which they depend. */
+final class TracedWrites {
+
+  private static final Pattern TARGET =
+      Pattern.compile("(?i)\\b(?:into|update|from)\\s+([^\\s(]+)");
+  private static final Pattern AGGREGATE =
+      Pattern.compile("(?is)\\s*select\\s+(count|exists|1)\\b.*");
+
+  private record Executed(
+      String thread,
+      Event.Statement statement,
+      SqlShape shape,
+      int transaction,
+      List<Place> stack) {}
+
+  private TracedWrites() {}
+
+  static List<Write> in(Account account) {
+    List<Write> writes = new ArrayList<>();
+    List<Executed> queries = new ArrayList<>();
+    Map<Integer, Integer> transactions = new HashMap<>();
+    for (int at = 0; at < account.lines().size(); at++) {
+      Account.Line line = account.lines().get(at);
+      List<Place> stack = List.copyOf(Alarms.stackOf(line).reversed());
+      if (line.event() instanceof Event.Commit commit) {
+        transactions.remove(commit.connection());
+      } else if (line.event() instanceof Event.Rollback rollback) {
+        transactions.remove(rollback.connection());
+      } else if (line.event() instanceof Event.Call call && call.target().hasEffects()) {
+        writes.add(
+            new Write(line.thread(), Write.Kind.CALL, "", "", List.of(), at, stack, List.of()));
+      } else if (line.event() instanceof Event.Statement statement
+          && !(statement.result() instanceof Event.Result.Waiting)) {
+        int transaction =
+            statement.autoCommit() ? at : transactions.merge(statement.connection(), at, Math::min);
+        for (SqlShape shape : statement.shapes()) {
+          Executed executed = new Executed(line.thread(), statement, shape, transaction, stack);
+          if (shape.writes()) {
+            writes.add(toWrite(executed, queries));
+          } else {
+            queries.add(executed);
+          }
+        }
+      }
+    }
+    return writes;
+  }
+
+  private static Write toWrite(Executed write, List<Executed> queries) {
+    SqlShape shape = write.shape();
+    Write.Kind kind = kindOf(shape);
+    List<Write.Read> reads =
+        queries.stream()
+            .filter(each ->
+                each.thread().equals(write.thread())
+                    && each.shape().tables().contains(shape.table()))
+            .filter(each ->
+                each.shape().mayShareRows(shape)
+                    && (kind == Write.Kind.INSERT || returnedRowOf(each, shape)))
+            .map(each ->
+                new Write.Read(
+                    each.shape().table(), each.shape().locking(), each.transaction(), each.stack()))
+            .toList();
+    Matcher target = TARGET.matcher(write.statement().sql());
+    return new Write(
+        write.thread(),
+        kind,
+        shape.table(),
+        target.find() ? target.group(1) : "",
+        List.copyOf(new TreeSet<>(shape.rows().in(shape.table()).keySet())),
+        write.transaction(),
+        write.stack(),
+        reads);
+  }
+
+  private static Write.Kind kindOf(SqlShape shape) {
+    return switch (shape.verb()) {
+      case INSERT -> Write.Kind.INSERT;
+      case DELETE -> Write.Kind.DELETE;
+      default ->
+          shape.assignments().entrySet().stream()
+                  .anyMatch(each ->
+                      !SqlShape.isLiteral(each.getValue())
+                          && each.getValue().contains(each.getKey()))
+              ? Write.Kind.INCREMENT
+              : Write.Kind.UPDATE;
+    };
+  }
+
+  /** A query that returns a count, or only the key, gives the request nothing to write back. */
+  private static boolean returnedRowOf(Executed query, SqlShape write) {
+    if (!(query.statement().result() instanceof Event.Result.Rows rows)
+        || rows.count() == 0
+        || AGGREGATE.matcher(query.statement().sql()).matches()) {
+      return false;
+    }
+    boolean onlyKey =
+        rows.columns().size() == 1
+            && write.condition().contains(SqlShape.name(rows.columns().getFirst()));
+    return !onlyKey
+        && (rows.count() != rows.first().size()
+            || query.shape().tables().size() > 1
+            || RowKeys.of(rows.columns(), rows.first()).mayOverlap(write.rows(), write.table()));
+  }
+}

@@ -72,7 +72,7 @@ record HuntRunner(Terminal terminal, Interrupt interrupt, Map<String, String> en
       List<Entry> entries = watch.end();
       return new Hunted(
           resultOf(build, built, launches, entries, reader.unfinished(), budget, suspicions),
-          TestResults.read(results, entries));
+          TestResults.read(results));
     } finally {
       delete(scratch);
     }

@@ -6,6 +6,7 @@ import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Place;
 import dev.synod.junit.hunt.result.Suspect;
+import dev.synod.junit.hunt.result.TestResults;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.spring.SimulatedApplication;
 import java.nio.file.Path;
@@ -106,6 +107,11 @@ final class Campaign {
 
   Set<Suspect> suspects() {
     return suspects;
+  }
+
+  /** Keeps the result of a Spring test, which nothing else does without the JUnit Platform. */
+  void keepResult(String test, boolean passed) {
+    TestResults.append(Path.of(directory), test, passed);
   }
 
   Focus focus() {

@@ -161,6 +161,11 @@ public final class Hunt {
     return campaign.suspects().stream().anyMatch(each -> each.operation().equals(name));
   }
 
+  /** Returns whether the trials of an operation are made, as all are outside a recheck. */
+  public boolean isInFocus(String operation) {
+    return campaign.focus().includes(operation);
+  }
+
   /** Leaves tables that log attempts out of the trials of generated requests. */
   public void ignoreLogs(Set<String> tables) {
     campaign.addLogs(tables);
@@ -202,6 +207,9 @@ public final class Hunt {
   /** Adds the result of a test, also of one whose context did not start. */
   public static void testEnded(String test, @Nullable Throwable failure) {
     Campaign campaign = campaign();
+    if (!campaign.isLaunched()) {
+      campaign.keepResult(test, failure == null);
+    }
     campaign.add(new Entry.TestEnded(test, failure == null ? null : campaign.causeOf(failure)));
   }
 

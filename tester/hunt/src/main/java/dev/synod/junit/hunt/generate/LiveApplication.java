@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -374,5 +375,16 @@ final class LiveApplication {
     ClassLoader loader = context().getClassLoader();
     return ClassUtils.isPresent(className, loader)
         && target.isOwn().test(ClassUtils.resolveClassName(className, loader));
+  }
+
+  /**
+   * Runs a search whose rows are discarded, so that later values do not depend on whether it has
+   * run.
+   */
+  <T> T keepingSerial(Supplier<T> search) {
+    int before = serial;
+    T result = search.get();
+    serial = before;
+    return result;
   }
 }

@@ -130,7 +130,7 @@ public final class RequestGenerator {
   private final List<Attempt> kept = new ArrayList<>();
 
   /** The searches for rivals, which wait until all routes have had their turn. */
-  private final List<Supplier<List<Race>>> rivalSearches = new ArrayList<>();
+  private final List<Map.Entry<String, Supplier<List<Race>>>> rivalSearches = new ArrayList<>();
 
   private final Set<String> filledTables = new HashSet<>();
 
@@ -165,6 +165,11 @@ public final class RequestGenerator {
    * @param queries the GET routes. Each is tried briefly, or like a write if its code calls one.
    */
   public Result run(List<Route> queries) {
+    return run(queries, any -> true);
+  }
+
+  /** Generates the same requests, but searches for competing ones only for some operations. */
+  public Result run(List<Route> queries, Predicate<String> needsRivals) {
     List<Route> commands =
         queries.stream().filter(each -> application.codeOf(each).callsWrite()).toList();
     unreached.addAll(commands);
@@ -184,7 +189,9 @@ public final class RequestGenerator {
             || (commands.contains(route) && hasOnlyLogged(route)));
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
     State fullest = application.state();
-    rivalSearches.forEach(each -> races.addAll(each.get()));
+    rivalSearches.stream()
+        .filter(each -> needsRivals.test(each.getKey()))
+        .forEach(each -> races.addAll(application.keepingSerial(each.getValue())));
     application.returnTo(fullest);
     repeatOnAllRows();
     for (Route query : queries) {
@@ -409,10 +416,13 @@ public final class RequestGenerator {
     State state = application.state();
     RivalSearch rivals =
         new RivalSearch(application, attempt, clientsOf(attempt.route()), List.copyOf(kept));
-    rivalSearches.add(() -> {
-      application.returnTo(state);
-      return rivals.varyRows();
-    });
+    rivalSearches.add(
+        Map.entry(
+            attempt.recorded().call().name(),
+            () -> {
+              application.returnTo(state);
+              return rivals.varyRows();
+            }));
     return rivals;
   }
 

@@ -108,8 +108,9 @@ final class GeneratedCalls {
               () -> System.currentTimeMillis() >= endMillis,
               sender);
       RequestGenerator.Result result =
-          migrations.enforce(
-              gaps -> new RequestGenerator(target, writes, hunt::suspects, keep).run(queries));
+          migrations.enforce(gaps ->
+              new RequestGenerator(target, writes, hunt::suspects, keep)
+                  .run(queries, hunt::isInFocus));
       addToHunt(result, endpoints);
 
       if (target.isOutOfTime().getAsBoolean()) {

@@ -4,7 +4,6 @@ import dev.synod.core.api.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -37,6 +36,11 @@ public record Focus(List<String> operations) {
 
   /** Returns whether a trial calls any of the operations. */
   public boolean includes(Trial trial) {
-    return operations.isEmpty() || !Collections.disjoint(operations, trial.operations());
+    return trial.operations().stream().anyMatch(this::includes);
+  }
+
+  /** Returns whether the trials of an operation are made. */
+  public boolean includes(String operation) {
+    return operations.isEmpty() || operations.contains(operation);
   }
 }

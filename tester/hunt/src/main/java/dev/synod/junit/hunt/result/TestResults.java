@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -37,18 +36,13 @@ public record TestResults(Set<String> passed, Set<String> failed) implements Ser
     }
   }
 
-  /** Reads the results of a hunt. Without the JUnit Platform, only its entries have any. */
-  public static TestResults read(Path results, List<Entry> entries) throws IOException {
+  /** Reads the results of a hunt. */
+  public static TestResults read(Path results) throws IOException {
     Set<String> passed = new TreeSet<>();
     Set<String> failed = new TreeSet<>();
     if (Files.exists(results.resolve(FILE))) {
       for (String line : Files.readAllLines(results.resolve(FILE))) {
         (line.startsWith(PASSED) ? passed : failed).add(line.substring(1));
-      }
-    }
-    for (Entry entry : entries) {
-      if (entry instanceof Entry.TestEnded test) {
-        (test.failure() == null ? passed : failed).add(test.test());
       }
     }
     passed.removeAll(failed);

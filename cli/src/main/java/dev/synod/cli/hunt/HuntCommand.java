@@ -77,8 +77,8 @@ public final class HuntCommand implements Callable<Integer>, Completable {
       names = "--recheck",
       paramLabel = "ID",
       description =
-          "Verify the repair of a finding of the latest hunt, with that hunt's options. Repeat its"
-              + " build arguments.")
+          "Verify the repair of a finding of the latest hunt. Repeat its build arguments and its"
+              + " time limit; the other options are kept.")
   private @Nullable String recheck;
 
   @Option(
@@ -133,8 +133,10 @@ public final class HuntCommand implements Callable<Integer>, Completable {
         runner.hunt(target.project(), run, limit, Focus.ALL, Optional.empty());
     Report found = report.of(hunted.result());
     HuntRecord record = HuntRecord.of(run, found, hunted.tests());
-    Files.deleteIfExists(file.resolveSibling(PatchRun.FILE));
-    record.write(file, Version.TEXT);
+    if (!hunted.result().isAborted() || !record.faults().isEmpty()) {
+      Files.deleteIfExists(file.resolveSibling(PatchRun.FILE));
+      record.write(file, Version.TEXT);
+    }
     return report.print(
         terminal,
         found,

@@ -115,8 +115,8 @@ final class HuntOptions {
   }
 
   static List<String> ignoredIn(HuntRecord record) {
-    return Stream.ofNullable(record.properties().get(IGNORE))
-        .flatMap(names -> Stream.of(names.split(",", -1)))
+    return Stream.of(record.properties().getOrDefault(IGNORE, "").split(",", -1))
+        .filter(name -> !name.isEmpty())
         .toList();
   }
 

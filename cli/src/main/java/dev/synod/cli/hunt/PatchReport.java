@@ -1,7 +1,9 @@
 package dev.synod.cli.hunt;
 
 import dev.synod.driver.patch.PatchSearch;
+import dev.synod.driver.recheck.Recheck;
 import dev.synod.driver.report.HuntDocument;
+import dev.synod.driver.report.Report;
 import dev.synod.report.html.Block;
 import dev.synod.report.html.Markup;
 import dev.synod.report.html.Words;
@@ -24,7 +26,7 @@ record PatchReport(PatchSearch.Result result, Path file, Path base, HuntOptions.
     return " Patched: " + result.fixed().size() + ".";
   }
 
-  List<Markup> content(boolean details) {
+  List<Markup> content(Report hunt, boolean details) {
     List<Markup> content = new ArrayList<>();
     result
         .declined()
@@ -38,7 +40,7 @@ record PatchReport(PatchSearch.Result result, Path file, Path base, HuntOptions.
                     Block.onlyPrinted("  - ", "Follow its fix, and then run:"),
                     new Block.Command("    ", recheckCommand(id)))));
     if (!result.fixed().isEmpty()) {
-      sections(details)
+      sections(details ? result.checks().notChecked() : Recheck.ofUnreached(hunt).stream().toList())
           .forEach((heading, texts) -> content.addAll(HuntDocument.list(heading, texts)));
       result
           .draft()
@@ -51,26 +53,25 @@ record PatchReport(PatchSearch.Result result, Path file, Path base, HuntOptions.
       content.add(
           Markup.all(
               Block.onlyPrinted(
-                  "Your files are unchanged. Read the patch, which also lists what was not checked,"
+                  "Your files are unchanged. Read the patch, which lists all that was not checked,"
                       + " and apply it:"),
               new Block.Command("  ", applyCommand())));
     }
     return content;
   }
 
-  private Map<String, List<String>> sections(boolean details) {
+  private Map<String, List<String>> sections(List<String> notChecked) {
     Map<String, List<String>> sections = new LinkedHashMap<>();
     sections.put("The patch fixes", result.fixed());
     sections.put("Verified in a patched copy", result.checks().verified());
     sections.put("Cost", result.draft().costs());
-    sections.put(
-        "Not checked in the patched copy", details ? result.checks().notChecked() : List.of());
+    sections.put("Not checked in the patched copy", notChecked);
     return sections;
   }
 
   /** Returns the text before the first difference, which Git ignores. */
   String preamble() {
-    Map<String, List<String>> sections = sections(true);
+    Map<String, List<String>> sections = sections(result.checks().notChecked());
     sections.put("Before you deploy", preparations());
     sections.values().removeIf(List::isEmpty);
     StringBuilder text = new StringBuilder();

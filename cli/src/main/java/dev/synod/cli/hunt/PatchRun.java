@@ -7,6 +7,7 @@ import dev.synod.driver.patch.ProjectCopy;
 import dev.synod.driver.recheck.HuntRecord;
 import dev.synod.driver.recheck.Recheck;
 import dev.synod.driver.repair.ProjectSource;
+import dev.synod.driver.repair.RepairPlanner;
 import dev.synod.driver.report.HuntResult;
 import dev.synod.driver.runner.Build;
 import dev.synod.driver.runner.TestRun;
@@ -58,7 +59,7 @@ record PatchRun(
           new ProjectSource(copy, original.files(), hunted.suspicions().applications());
       return new PatchSearch(
               record,
-              source,
+              new RepairPlanner(source, record.mayChangeSchema()),
               (draft, focus) -> {
                 Path directory = Files.createTempDirectory(scratch, "patched");
                 try {

@@ -117,11 +117,11 @@ final class ReportOptions {
     Report report = TestFiles.write(found, wanted, directory, ErrorMessage::reason);
     Report.Outcome outcome = report.outcome(strict);
     List<Markup> complete = new ArrayList<>(HuntDocument.complete(report));
-    patch.ifPresent(each -> complete.addAll(each.content(true)));
+    patch.ifPresent(each -> complete.addAll(each.content(report, true)));
     String summary = report.summary() + patch.map(PatchReport::summary).orElse("");
     String saved = save(summary, complete, report.result().log().resolveSibling("hunt.txt"));
     List<Markup> screen = new ArrayList<>(HuntDocument.screen(report, saved));
-    patch.ifPresent(each -> screen.addAll(each.content(false)));
+    patch.ifPresent(each -> screen.addAll(each.content(report, false)));
     ObjectNode json = ReportJson.of(report, outcome);
     patch.ifPresent(each -> each.addTo(json.putObject("patch")));
     if (findings.format() == FindingOptions.Format.SARIF) {

@@ -63,7 +63,9 @@ class HuntBuildsTest {
 
   /** This is also the conversation in which an assistant reviews code, which saves a build. */
   @Test
-  void mavenRunsTheIntegrationTestsOfAModuleWithItsOwnSettings() throws IOException {
+  @RequiresTool("git")
+  void mavenRunsTheIntegrationTestsOfAModuleWithItsOwnSettings()
+      throws IOException, InterruptedException {
     project.writeSources("service/", "test");
     project.write("library/src/test/java/bank/FailingTest.java", "does not compile");
     project.write("pom.xml", parentPom());
@@ -74,10 +76,34 @@ class HuntBuildsTest {
 
     try (ToolClient client = new ToolClient(new ServerProcess(project.directory(), FAST_JVM))) {
       reviewAsAnAssistant(client);
+      assertOnlySelectedTestsRan(project.directory().resolve("service/target"));
+      assertThat(project.files()).isEqualTo(before);
+      repairAsAnAssistant(client);
     }
+  }
 
-    assertOnlySelectedTestsRan(project.directory().resolve("service/target"));
-    assertThat(project.files()).isEqualTo(before);
+  private void repairAsAnAssistant(ToolClient client) throws IOException, InterruptedException {
+    Process git =
+        new ProcessBuilder("git", "apply", "service/target/synod/repairs.patch")
+            .directory(project.directory().toFile())
+            .start();
+    assertThat(git.waitFor()).isZero();
+
+    JsonNode result =
+        client.result(
+            "hunt",
+            Map.of(
+                "project",
+                "service",
+                "recheck",
+                "hunt:Wallets.deposit:race",
+                "timeLimit",
+                "20m",
+                "buildArguments",
+                List.of("-Pgiven")));
+
+    assertThat(result.at("/recheck/result").asString()).as(result.toString()).isEqualTo("fixed");
+    assertThat(result.path("notChecked").toString()).contains("two instances");
   }
 
   private void reviewAsAnAssistant(ToolClient client) {
@@ -98,6 +124,8 @@ class HuntBuildsTest {
                 List.of("bank.Wallets*", "FailingTest"),
                 "timeLimit",
                 "20m",
+                "patch",
+                true,
                 "writeTest",
                 List.of("all"),
                 "buildArguments",
@@ -109,7 +137,7 @@ class HuntBuildsTest {
     assertThat(project.directory().resolve(hunt.at("/written/0/file").asString()))
         .content()
         .contains("@Simulated");
-    assertThat(hunt.toString()).contains("hunt.txt").hasSizeLessThan(4_000);
+    assertThat(hunt.toString()).contains("hunt.txt").hasSizeLessThan(5_000);
     assertThat(client.progress())
         .filteredOn(step -> step.progressToken().equals("hunt"))
         .allMatch(step -> step.total() == 1_200)

@@ -40,6 +40,9 @@ class HuntCommandTest {
           --tests Shop#buys     | --tests: found "Shop#buys", expected the name of a class
           --tests ShopTest.java | --tests: found "ShopTest.java"
           --key a=b             | --key: found "a=b", expected a name
+          --recheck a           | --recheck: there is no record of an earlier hunt
+          --recheck a --patch   | it does not take --patch
+          --recheck a --format sarif | --recheck has no SARIF
           --ignore a..b         | --ignore:
           -- -Dsynod.hunt.agent=org.pool | -Dsynod.hunt.agent: found "org.pool", expected project=
           other                 | hunt: found a second argument, expected one PROJECT
@@ -115,16 +118,15 @@ class HuntCommandTest {
                 .split(" ", -1));
     Budget budget = new Budget(Instant.EPOCH, options.budget());
 
-    TestRun run = options.run(List.of(), Path.of("results"), budget.lastTrial());
+    TestRun run = options.run(List.of());
 
     assertThat(run.properties())
         .isEqualTo(
             Map.of(
-                "synod.hunt", "results",
-                "synod.hunt.deadline", "270000",
                 "synod.hunt.instances", "1",
                 "synod.hunt.ignore", "audit,*.version,a.b",
                 "synod.hunt.keys", "X-Id,Shop.buy:id"));
+    assertThat(budget.lastTrial()).isEqualTo(Instant.EPOCH.plusSeconds(270));
     assertThat(budget.stop()).isEqualTo(Instant.EPOCH.plus(Duration.ofSeconds(285)));
   }
 

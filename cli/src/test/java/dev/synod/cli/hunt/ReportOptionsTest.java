@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +84,7 @@ class ReportOptionsTest {
   private Outcome report(String... arguments) throws Exception {
     ReportOptions options = new ReportOptions();
     new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments);
-    options.prepare(project);
+    options.prepare(project, false);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Terminal terminal =
         new Terminal(new PrintStream(out), System.err, Map.of("SYNOD_COLUMNS", "999"), false);
@@ -92,16 +93,18 @@ class ReportOptionsTest {
     int status =
         options.print(
             terminal,
-            new HuntResult(
-                project,
-                project,
-                entries,
-                0,
-                End.COMPLETE,
-                Duration.ofMinutes(5),
-                notes,
-                log,
-                new Suspicions(List.of(), List.of())));
+            options.of(
+                new HuntResult(
+                    project,
+                    project,
+                    entries,
+                    0,
+                    End.COMPLETE,
+                    Duration.ofMinutes(5),
+                    notes,
+                    log,
+                    new Suspicions(List.of(), List.of()))),
+            Optional.empty());
     terminal.flush();
     return new Outcome(status, out.toString(StandardCharsets.UTF_8), "");
   }
@@ -226,7 +229,7 @@ class ReportOptionsTest {
         .isInstanceOf(BadInputException.class);
     assertThatThrownBy(() -> report("-o", "out")).hasMessageContaining("needs --write-test");
     write(Settings.FILE, "accept: [{finding: 'hunt:*'}]");
-    assertThatThrownBy(() -> new ReportOptions().prepare(project))
+    assertThatThrownBy(() -> new ReportOptions().prepare(project, false))
         .hasMessageContaining("needs a reason");
   }
 

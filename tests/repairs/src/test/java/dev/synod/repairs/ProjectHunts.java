@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.synod.driver.recheck.HuntRecord;
+import dev.synod.driver.recheck.Recheck;
 import dev.synod.driver.report.HuntResult;
 import dev.synod.driver.report.Report;
+import dev.synod.driver.runner.TestRun;
+import dev.synod.driver.runner.TestSelection;
 import dev.synod.fixtures.PostgresServer;
 import dev.synod.fixtures.RedisServer;
 import dev.synod.junit.hunt.result.EntryReader;
+import dev.synod.junit.hunt.result.TestResults;
 import dev.synod.review.findings.Settings;
 import dev.synod.testing.AnotherJvm;
 import java.io.File;
@@ -22,6 +27,8 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -49,6 +56,9 @@ final class ProjectHunts {
           "-Dspring.kafka.consumer.group-id=shop",
           "-Dspring.kafka.consumer.auto-offset-reset=earliest",
           "-Dspring.kafka.bootstrap-servers=127.0.0.1:1");
+
+  /** The tests of two projects are in different packages, so they cannot be compared. */
+  private static final TestResults NO_TESTS = new TestResults(Set.of(), Set.of());
 
   private ProjectHunts() {}
 
@@ -86,6 +96,21 @@ final class ProjectHunts {
             directory,
             project.review());
     return Report.of(result, Settings.NONE, LocalDate.EPOCH);
+  }
+
+  /** Returns the record of a project's hunt, after a round trip through its file. */
+  static HuntRecord recordOf(ShopProject project) throws IOException {
+    Path file = project.directory().resolve("target").resolve(HuntRecord.FILE);
+    HuntRecord.of(
+            new TestRun(new TestSelection(List.of()), List.of(), Map.of()),
+            reportOf(project),
+            NO_TESTS)
+        .write(file, "");
+    return HuntRecord.read(file, "");
+  }
+
+  static Recheck.Run recheckOf(ShopProject project) throws IOException {
+    return new Recheck.Run(reportOf(project), NO_TESTS, List.of());
   }
 
   private static void compile(List<ShopProject> projects, String set, Path output, Path main)

@@ -133,7 +133,7 @@ class RepairsTest {
     return project.review().all().stream().flatMap(each -> each.occurrences().stream()).toList();
   }
 
-  private static Path newDirectory() throws IOException {
+  static Path newDirectory() throws IOException {
     return Files.createTempDirectory(Path.of("target"), "repairs").toRealPath();
   }
 

@@ -1,5 +1,6 @@
 package dev.synod.repairs;
 
+import dev.synod.core.fault.Repair;
 import dev.synod.driver.report.Suspicions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +66,15 @@ record ShopProject(RepairCase source, RepairCase.Version version, Path directory
   /** Returns whether the source has entities. Without any, Hibernate need not start. */
   static boolean usesJpa(Path directory) throws IOException {
     return JPA.matcher(Files.readString(sourceOf(directory, "main", "Desk"))).find();
+  }
+
+  /** Writes a project with the members of its controller, and directives as in the tables. */
+  static ShopProject of(String code, Path directory) throws IOException {
+    return new ShopProject(
+            new RepairCase(Repair.LOCK_ROW, "", code.lines().map(line -> "   " + line).toList()),
+            RepairCase.Version.FAULTY,
+            directory)
+        .write();
   }
 
   static String packageOf(Path directory) {

@@ -10,7 +10,6 @@ import dev.synod.driver.repair.SourceRepair;
 import dev.synod.driver.report.ConfirmedFault;
 import dev.synod.driver.runner.UnusableProjectException;
 import dev.synod.junit.hunt.result.Alarm;
-import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.Focus;
 import dev.synod.report.html.Words;
 import java.io.IOException;
@@ -68,9 +67,9 @@ public final class PatchSearch {
   private List<Proposal> verified = List.of();
   private Recheck checks = Recheck.EMPTY;
 
-  public PatchSearch(HuntRecord hunt, ProjectSource source, Verifier verifier) {
+  public PatchSearch(HuntRecord hunt, RepairPlanner planner, Verifier verifier) {
     this.hunt = hunt;
-    this.planner = new RepairPlanner(source, hunt.all(Entry.LastingDatabase.class).isEmpty());
+    this.planner = planner;
     this.verifier = verifier;
   }
 

@@ -56,12 +56,7 @@ final class Conditions {
   }
 
   Recheck check() {
-    Stream<Recheck> alarms =
-        ConfirmedFault.in(run.report()).stream()
-            .flatMap(fault ->
-                fault.evidence().stream()
-                    .filter(each -> includes(each.trial()))
-                    .map(each -> rateAlarm(fault, each.trial(), each.alarms().getFirst())));
+    Stream<Recheck> alarms = ConfirmedFault.in(run.report()).stream().map(this::rateFault);
     if (now.isAborted() || now.end() == HuntResult.End.OUT_OF_TIME || !now.pending().isEmpty()) {
       String remedy = now.isAborted() ? String.join(" ", now.notes()) : "Raise --time-limit.";
       return alarms.reduce(
@@ -92,6 +87,7 @@ final class Conditions {
         .and(Recheck.all(Stream.concat(alarms, gaps), passed))
         .and(compareSequentialCalls())
         .and(checkTests())
+        .and(checkMigrations())
         .and(limits());
   }
 
@@ -134,6 +130,19 @@ final class Conditions {
         .collect(Collectors.toSet());
   }
 
+  /** A finding that may remain must not hide a new error among the alarms that it has absorbed. */
+  private Recheck rateFault(ConfirmedFault fault) {
+    Recheck own = rateAlarms(fault, fault.evidence());
+    return own.failures().isEmpty() ? own.and(rateAlarms(fault, fault.related())) : own;
+  }
+
+  private Recheck rateAlarms(ConfirmedFault fault, List<Entry.Tried> trials) {
+    return trials.stream()
+        .filter(each -> includes(each.trial()))
+        .map(each -> rateAlarm(fault, each.trial(), each.alarms().getFirst()))
+        .reduce(Recheck.EMPTY, Recheck::and);
+  }
+
   private Recheck rateAlarm(ConfirmedFault fault, Trial trial, Alarm alarm) {
     TrialGroup group = TrialGroup.of(trial);
     List<Entry.Tried> earlier = group.among(triedBefore);
@@ -143,7 +152,13 @@ final class Conditions {
       return Recheck.failure("There is still a " + Wording.key(alarm.certainty()) + where + ".");
     }
     boolean known = has(earlier, alarm) && !showedFault(trial);
-    if (fault.accepted() || (known && (!finding || evidence.isEmpty()))) {
+    // An ID has no symptom, so an earlier acceptance covers only what the team has seen.
+    boolean accepted =
+        fault.accepted()
+            && (has(earlier, alarm)
+                || before.faults().stream()
+                    .noneMatch(each -> each.accepted() && each.names().contains(fault.name())));
+    if (accepted || (known && (!finding || evidence.isEmpty()))) {
       return Recheck.limit(
           "the "
               + (fault.accepted() ? "accepted " : "earlier ")
@@ -249,7 +264,7 @@ final class Conditions {
     TrialGroup group = TrialGroup.of(trial);
     boolean required =
         trial.instances() > 1
-            ? usedProcess(trial) && showedFault(trial)
+            ? usedProcess(trial) && !evidence.isEmpty()
             : !group.among(triedBefore).isEmpty()
                 && countSkipped(group, now.all(Entry.NotTried.class))
                     > countSkipped(group, before.all(Entry.NotTried.class));
@@ -321,20 +336,36 @@ final class Conditions {
             "The tests that passed before still pass (" + earlier.size() + ").");
   }
 
+  /** If Hibernate creates the schema of the tests, they pass in spite of a broken migration. */
+  private Recheck checkMigrations() {
+    List<String> earlier =
+        before.all(Entry.Migrated.class).stream()
+            .flatMap(each -> each.failures().stream())
+            .toList();
+    boolean unused = now.all(Entry.Schema.class).stream().anyMatch(Entry.Schema::unusedMigrations);
+    return now.all(Entry.Migrated.class).stream()
+        .flatMap(each -> each.failures().stream())
+        .filter(any -> earlier.isEmpty())
+        .map(Recheck::doubt)
+        .reduce(
+            unused
+                ? Recheck.limit(
+                    "the application on the schema of its migrations, which the tests do not run")
+                : Recheck.EMPTY,
+            Recheck::and);
+  }
+
   private Recheck limits() {
-    List<String> limits = new ArrayList<>();
+    List<String> limits =
+        new ArrayList<>(
+            List.of("invalid requests, such as one for an unknown ID, unless a test makes them"));
     if (triedNow.stream().allMatch(each -> each.trial().instances() == 1)) {
       limits.add("two instances of the application");
     }
     if (!before.tests().isEmpty()) {
       limits.add("the tests that --tests leaves out");
     }
-    List<String> unreached = run.report().withoutCalls();
-    if (!unreached.isEmpty()) {
-      limits.add(
-          "the operations that no call reaches, which may use the same rows: "
-              + String.join(", ", unreached));
-    }
+    Recheck.ofUnreached(run.report()).ifPresent(limits::add);
     now.all(Entry.TriedOn.class)
         .forEach(each -> limits.add("any database other than " + each.schema().engine()));
     triedNow.forEach(each -> limits.addAll(each.caveats()));

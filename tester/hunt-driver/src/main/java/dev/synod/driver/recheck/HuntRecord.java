@@ -1,6 +1,7 @@
 package dev.synod.driver.recheck;
 
 import dev.synod.driver.report.ConfirmedFault;
+import dev.synod.driver.report.HuntResult;
 import dev.synod.driver.report.Report;
 import dev.synod.driver.runner.TestRun;
 import dev.synod.driver.runner.TestSelection;
@@ -139,6 +140,14 @@ public record HuntRecord(
                     ofTests, all(Entry.Launched.class).stream().map(Entry.Launched::application))
                 .distinct()
                 .toList());
+  }
+
+  /** Returns whether the tests can run a new migration without changing a database of the user. */
+  public boolean mayChangeSchema() {
+    // The database of a test class that was not recorded is unknown.
+    List<String> classes = testResults.passed().stream().map(HuntResult::classOf).toList();
+    return all(Entry.LastingDatabase.class).isEmpty()
+        && all(Entry.Omitted.class).stream().noneMatch(each -> classes.contains(each.subject()));
   }
 
   public <T extends Entry> List<T> all(Class<T> type) {

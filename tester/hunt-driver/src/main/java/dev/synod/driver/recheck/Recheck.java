@@ -5,6 +5,7 @@ import dev.synod.driver.report.Report;
 import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.hunt.result.TestResults;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,14 @@ public record Recheck(
   /** Decides whether the tests that passed before still pass. */
   public static Recheck ofTests(HuntRecord before, Run now) {
     return new Conditions(before, now, Focus.ALL, List.of()).checkTests();
+  }
+
+  /** Names the most important limit of any recheck. */
+  public static Optional<String> ofUnreached(Report report) {
+    return Optional.of(String.join(", ", report.withoutCalls()))
+        .filter(names -> !names.isEmpty())
+        .map(names ->
+            "the operations that no call reaches, which may need the same repair: " + names);
   }
 
   public Result result() {

@@ -113,7 +113,13 @@ final class SequentialComparison {
                 + " cannot be compared, because it starts from other data than in the hunt ("
                 + text
                 + "). If the tests have changed, the record is outdated.")
-        : Recheck.failure("The sequence " + calls + " has another result: " + text + ".");
+        : Recheck.failure(
+            "The sequence "
+                + calls
+                + " has another result: "
+                + text
+                + ". If that is intended, pass table.column, response.field or effect.field to"
+                + " --ignore.");
   }
 
   private static boolean isUndecided(List<Difference> differences) {

@@ -1,21 +1,26 @@
 package dev.synod.driver.repair;
 
 import com.sun.source.tree.AnnotationTree;
-import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CatchTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.ThrowTree;
-import com.sun.source.tree.Tree;
 import dev.synod.review.application.syntax.SourceType.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Makes a method transactional. */
 record AddedTransaction(Method method) implements SourceRepair {
 
   private static final String NAME = "Transactional";
+  private static final int MOST_LEVELS = 4;
 
   /** Returns the repairs after which every call of a method has a transaction. */
   static List<SourceRepair> around(Method method, ProjectSource source) {
@@ -31,9 +36,20 @@ record AddedTransaction(Method method) implements SourceRepair {
         source.callersOf(method).stream().filter(each -> each.target().isKnown()).toList();
     List<SourceRepair> repairs = new ArrayList<>();
     // A call within the class bypasses the proxy, so its caller needs the transaction.
-    callers.stream()
-        .filter(each -> each.receiver().equals("this") && !isInTemplate(each))
-        .forEach(each -> repairs.addAll(around(each.method(), source, visited)));
+    for (CallSite each : callers) {
+      if (each.receiver().equals("this") && !isInTemplate(each)) {
+        List<SourceRepair> outer = around(each.method(), source, visited);
+        boolean deferred =
+            each.node().ancestors().stream()
+                .anyMatch(tree ->
+                    tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree);
+        Declined.when(
+            each.loops().isEmpty() ? deferred : !outer.isEmpty(),
+            "%s calls %s in a loop or a lambda, so the extent of a transaction is unclear"
+                .formatted(each.method().title(), method.name()));
+        repairs.addAll(outer);
+      }
+    }
     boolean covered =
         !callers.isEmpty()
             && callers.stream()
@@ -45,7 +61,11 @@ record AddedTransaction(Method method) implements SourceRepair {
       repairs.add(new AddedTransaction(method));
     }
     if (!repairs.isEmpty()) {
-      requireHarmlessRollback(method);
+      Declined.when(
+          outline(method, source, 0).matches(".*W.*F.*"),
+          method.title()
+              + " throws or catches an exception after a write, which a new transaction could roll"
+              + " back");
     }
     return repairs;
   }
@@ -67,26 +87,32 @@ record AddedTransaction(Method method) implements SourceRepair {
                 && each.node().contains(call.node()));
   }
 
-  /** Code that records a failed attempt would lose the record, on a path that no trial may take. */
-  private static void requireHarmlessRollback(Method method) {
+  /**
+   * Returns a W for each write of a method and its callees, and an F for each failure that they
+   * throw or catch. Code that counts failed attempts would lose its count in a transaction, on a
+   * path that no trial may take.
+   */
+  private static String outline(Method method, ProjectSource source, int depth) {
     Node node = Node.of(method);
+    Map<Integer, String> steps = new TreeMap<>();
+    Stream.concat(node.find(ThrowTree.class).stream(), node.find(CatchTree.class).stream())
+        .forEach(each -> steps.put(node.at(each).end(), "F"));
     for (CallSite call : CallSite.in(method)) {
-      Node statement = call.node().statement();
-      boolean mayWrite =
-          call.name().matches("(save|insert|update|delete).*")
-              || (statement.tree().getKind() == Tree.Kind.EXPRESSION_STATEMENT
-                  && call.target().source() != null);
-      boolean thenThrows =
-          statement.ancestors().get(1) instanceof BlockTree block
-              && block.getStatements().getLast() instanceof ThrowTree;
-      boolean caught =
-          node.find(CatchTree.class).stream()
-              .anyMatch(each -> node.at(each).statement().contains(call.node()));
-      Declined.when(
-          mayWrite && (thenThrows || caught),
-          method.title()
-              + " writes while it handles a failure, which a new transaction could roll back");
+      List<Method> callees = depth < MOST_LEVELS ? source.implementationsOf(call) : List.of();
+      boolean writes =
+          callees.isEmpty()
+              && (call.name().matches("(save|insert|update|batchUpdate|delete|persist|merge).*")
+                  || call.declarations().stream()
+                      .anyMatch(each -> each.annotations().has("Modifying")));
+      steps.put(
+          call.node().end(),
+          writes
+              ? "W"
+              : callees.stream()
+                  .map(each -> outline(each, source, depth + 1))
+                  .collect(Collectors.joining()));
     }
+    return String.join("", steps.values());
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.IfTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberReferenceTree;
@@ -17,6 +18,7 @@ import dev.synod.review.application.syntax.SourceType.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** An invocation of a method, or a reference to one, within a method. */
@@ -131,5 +133,23 @@ record CallSite(Method method, ExpressionTree tree) {
       inner = each;
     }
     return loops;
+  }
+
+  /** Returns whether no branch, loop or lambda lies between an enclosing tree and the call. */
+  boolean isUnconditionalIn(Tree outer) {
+    List<Tree> all = node().ancestors();
+    return IntStream.rangeClosed(1, all.indexOf(outer))
+        .allMatch(at ->
+            switch (all.get(at).getKind()) {
+              case IF -> ((IfTree) all.get(at)).getCondition().equals(all.get(at - 1));
+              case CONDITIONAL_EXPRESSION,
+                  CONDITIONAL_AND,
+                  CONDITIONAL_OR,
+                  CASE,
+                  CATCH,
+                  LAMBDA_EXPRESSION ->
+                  false;
+              default -> !all.get(at).getKind().name().endsWith("_LOOP");
+            });
   }
 }

@@ -12,10 +12,12 @@ import com.sun.source.tree.VariableTree;
 import dev.synod.core.effect.Action;
 import dev.synod.junit.hunt.call.Secrets;
 import dev.synod.junit.hunt.result.Write;
+import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.syntax.SourceType.Field;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,14 +36,20 @@ record DuplicateCheck(Lookup lookup, Write insert, ProjectSource source) {
           "\\((X != null && )?(X|X\\.isPresent\\(\\)|!X\\.isEmpty\\(\\)|X != null|X(\\.size\\(\\))?"
               + " (> 0|!= 0|>= 1)L?|Boolean\\.TRUE\\.equals\\(X\\))\\)");
 
+  /** MySQL limits a key to 3,072 bytes, which are three texts of the default length. */
+  private static final int MOST_COLUMNS = 3;
+
   UniqueKey toKey() {
     Entity entity = lookup.entity();
     List<String> columns = entity == null ? columnsOfSql() : columnsOfFinder(entity);
     Declined.when(
+        columns.size() > MOST_COLUMNS,
+        "a key of " + columns.size() + " columns may exceed the size that the database allows");
+    Declined.when(
         columns.stream().anyMatch(Secrets::isSecret),
         "the check of " + insert.table() + " includes a secret, which is no key");
     Declined.when(
-        lookup.calls().stream().skip(lookup.level()).noneMatch(DuplicateCheck::alwaysRefuses),
+        !isAlwaysMade() || callsOfCheck().stream().noneMatch(DuplicateCheck::alwaysRefuses),
         lookup.use().method().title()
             + " does not simply refuse every duplicate, so a unique key may be too strict");
     source
@@ -62,6 +70,28 @@ record DuplicateCheck(Lookup lookup, Write insert, ProjectSource source) {
                             + insert.table()
                             + " without the check, so duplicates may be intended")));
     return new UniqueKey(entity, insert.spelling(), columns);
+  }
+
+  /** Returns the calls from the innermost method that also leads to the insert. */
+  private List<CallSite> callsOfCheck() {
+    List<CallSite> calls = lookup.calls();
+    int first =
+        IntStream.range(0, calls.size())
+            .filter(at ->
+                insert.stack().stream()
+                    .anyMatch(each -> each.method().equals(calls.get(at).method().name())))
+            .max()
+            .orElse(0);
+    return calls.subList(first, calls.size());
+  }
+
+  private boolean isAlwaysMade() {
+    return callsOfCheck().stream().allMatch(call -> call.isUnconditionalIn(call.method().tree()))
+        && callsOfCheck().stream()
+            .skip(1)
+            .allMatch(call ->
+                Node.of(call.method()).find(ReturnTree.class).stream()
+                    .allMatch(each -> call.node().at(each).end() > call.endOfName()));
   }
 
   private List<String> columnsOfSql() {
@@ -103,8 +133,9 @@ record DuplicateCheck(Lookup lookup, Write insert, ProjectSource source) {
 
   private String columnOf(Field field, String property) {
     boolean reference = field.annotations().has("ManyToOne") || field.annotations().has("OneToOne");
-    if (!Entity.isSameName(field.name(), property)
-        && !(reference && Entity.isSameName(field.name() + "Id", property))) {
+    SourceType parent = reference ? field.type(field.owner().type()).source() : null;
+    String usual = field.name() + (parent == null ? "" : "_" + new Entity(parent).id().name());
+    if (!Entity.isSameName(field.name(), property) && !Entity.isSameName(usual, property)) {
       return "";
     }
     return field
@@ -112,14 +143,20 @@ record DuplicateCheck(Lookup lookup, Write insert, ProjectSource source) {
         .find(reference ? "JoinColumn" : "Column")
         .map(each -> each.value("name"))
         .filter(each -> !each.isEmpty())
-        .orElse(field.name() + (reference ? "_id" : ""));
+        .orElse(usual);
   }
 
   /** A constant among the arguments, such as a status, limits the check to some of the rows. */
   private String column(String name) {
     boolean constant =
-        lookup.query().arguments().stream()
-            .skip(lookup.entity() == null ? 1 : 0)
+        callsOfCheck().stream()
+            .flatMap(call ->
+                call.arguments().stream()
+                    .skip(lookup.entity() == null && call.equals(lookup.query()) ? 1 : 0)
+                    .map(each ->
+                        call.variable(each.toString())
+                            .map(VariableTree::getInitializer)
+                            .orElse(each)))
             .anyMatch(each ->
                 each instanceof LiteralTree
                     || each.toString().matches("(\\w+\\.)*[A-Z][A-Z_]+(\\.\\w+\\(\\))?"));

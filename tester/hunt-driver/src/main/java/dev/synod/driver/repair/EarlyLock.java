@@ -11,6 +11,9 @@ record EarlyLock(Lookup lookup, Entity entity) implements SourceRepair {
   @Override
   public void applyTo(Draft draft) {
     Node statement = lookup.use().node().statement();
+    Declined.when(
+        !lookup.use().isUnconditionalIn(statement.tree()),
+        "a test stubs " + lookup.query().name() + ", which is only called under a condition");
     String repository =
         lookup
             .receiverAt(0)

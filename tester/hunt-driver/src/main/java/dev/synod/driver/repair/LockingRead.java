@@ -52,18 +52,37 @@ record LockingRead(Lookup lookup) implements SourceRepair {
       edits.forEach(each -> draft.add(Node.of(getter).file(), each));
       return Optional.empty();
     }
+    return Optional.of(Draft.rename(call, addCopy(getter, edits, draft)));
+  }
+
+  /**
+   * Adds a copy of a getter, which is private unless another class needs it, and returns its name.
+   */
+  private static String addCopy(Method getter, List<Draft.Edit> edits, Draft draft) {
     String name = getter.name() + SUFFIX;
     Declined.when(
         !getter.owner().type().methods(name).isEmpty(),
         getter.owner().title() + " already has a method " + name);
     edits.add(draft.rename(getter, name));
+    if (lookupsOf(draft).stream()
+            .flatMap(each -> each.calls().stream())
+            .filter(draft.source.callersOf(getter)::contains)
+            .allMatch(each ->
+                each.method().owner().equals(getter.owner()) && each.receiver().equals("this"))
+        && !getter.is(Modifier.STATIC)
+        && getter.tree().getTypeParameters().isEmpty()) {
+      int result = Node.of(getter).at(getter.tree().getReturnType()).start();
+      edits.removeIf(each -> each.start() < result);
+      edits.add(new Draft.Edit(Node.of(getter).start(), result, "private "));
+    } else {
+      getter.owner().type().methods(getter.name()).stream()
+          .filter(each -> each.tree().getBody() == null && each.arity() == getter.arity())
+          .forEach(each ->
+              draft.insertAfter(
+                  Node.of(each), draft.copyOf(Node.of(each), List.of(draft.rename(each, name)))));
+    }
     draft.insertAfter(Node.of(getter), draft.copyOf(Node.of(getter), edits));
-    getter.owner().type().methods(getter.name()).stream()
-        .filter(each -> each.tree().getBody() == null && each.arity() == getter.arity())
-        .forEach(each ->
-            draft.insertAfter(
-                Node.of(each), draft.copyOf(Node.of(each), List.of(draft.rename(each, name)))));
-    return Optional.of(Draft.rename(call, name));
+    return name;
   }
 
   private Optional<Draft.Edit> lockQuery(CallSite query, Draft draft) {
@@ -84,12 +103,15 @@ record LockingRead(Lookup lookup) implements SourceRepair {
         : Optional.of(Draft.rename(query, LockingQueries.addFinder(lookup, entity, draft)));
   }
 
+  private static List<Lookup> lookupsOf(Draft draft) {
+    return draft.repairs.stream()
+        .filter(LockingRead.class::isInstance)
+        .map(each -> ((LockingRead) each).lookup())
+        .toList();
+  }
+
   private static boolean hasOnlyLockingCallers(Method method, Draft draft) {
-    List<Lookup> locking =
-        draft.repairs.stream()
-            .filter(LockingRead.class::isInstance)
-            .map(each -> ((LockingRead) each).lookup())
-            .toList();
+    List<Lookup> locking = lookupsOf(draft);
     return (method.is(Modifier.PRIVATE)
             || !draft.source.mentions(
                 ".*/src/((?!main/).*\\.java|.*\\.(kt|groovy))",

@@ -200,6 +200,6 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
   }
 
   String cost() {
-    return "Requests that change the same row of " + table + " now wait for each other.";
+    return "Requests that change the same row of " + table + "  now wait for each other's commit.";
   }
 }

@@ -27,9 +27,11 @@ record Migration(String name, String table, String definition) {
         !table.matches("\\w+"), "the name of the table " + table + " depends on the database");
     Declined.when(
         source.mentions(
-            ".*/(pom\\.xml|[^/]*\\.gradle(\\.kts)?)",
-            "<goal>(migrate|update)</goal>|flywayMigrate"),
-        "the build runs migrations, so trying a new one could change your database");
+                ".*/(pom\\.xml|[^/]*\\.gradle(\\.kts)?)",
+                "<goal>(migrate|update)</goal>|flywayMigrate")
+            || source.mentions(
+                ".*/src/(?!main/).*\\.(java|kt|groovy)", "import (org\\.flywaydb|liquibase)\\."),
+        "the build or a test runs migrations, so trying a new one could change your database");
     List<Path> versions = source.files(".*/src/main/.*/" + FLYWAY.pattern());
     List<Path> changelogs =
         source.files(RESOURCES + ".*\\.(xml|ya?ml|sql|json)").stream()

@@ -4,6 +4,7 @@ import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import dev.synod.review.application.syntax.SourceType;
@@ -42,6 +43,14 @@ record OrderedLocks(List<Lookup> lookups, int index) implements SourceRepair {
         (loops == 0 ? call.node() : call.node().at(call.loops().getFirst())).statement();
     List<String> keys =
         lookups.stream().map(each -> each.argumentAt(keyOf(each), index, statement)).toList();
+    // The keys are evaluated early, where no condition protects a chain of getters from null.
+    Declined.when(keys.stream().anyMatch(key -> key.contains("().")) && loops == 0, unordered());
+    for (Lookup each : loops == 0 ? lookups : List.<Lookup>of()) {
+      Tree block = statement.ancestors().get(1);
+      CallSite own = each.calls().get(index);
+      Declined.when(
+          !statement.at(block).contains(own.node()) || !own.isUnconditionalIn(block), unordered());
+    }
     SourceType owner = call.method().owner();
     List<String> steps =
         new ArrayList<>(
@@ -56,7 +65,7 @@ record OrderedLocks(List<Lookup> lookups, int index) implements SourceRepair {
         .allMatch(key ->
             call.variable(key)
                 .map(VariableTree::getType)
-                .filter(type -> type.getKind() == Tree.Kind.PRIMITIVE_TYPE)
+                .filter(PrimitiveTypeTree.class::isInstance)
                 .isPresent())) {
       steps.add("filter(" + draft.use(owner, "java.util.Objects") + "::nonNull)");
     }

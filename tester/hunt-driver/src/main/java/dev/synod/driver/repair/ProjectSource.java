@@ -107,11 +107,20 @@ public final class ProjectSource {
 
   /** Returns the method that has the line of a frame. A lambda belongs to the method around it. */
   Optional<Method> methodAt(Place place) {
-    return Stream.ofNullable(
+    return Optional.ofNullable(
             program.byName(place.type().replaceFirst("\\$\\d.*", "").replace('$', '.')).source())
+        .stream()
         .flatMap(ProjectSource::methodsOf)
         .filter(each -> Node.of(each).spans(place.line()))
         .findFirst();
+  }
+
+  /** Returns the methods with a body that a call may run. */
+  List<Method> implementationsOf(CallSite call) {
+    return program.implementationsOf(call.target()).stream()
+        .flatMap(each -> each.type().methods(call.name()).stream())
+        .filter(each -> each.tree().getBody() != null && each.arity() == call.arguments().size())
+        .toList();
   }
 
   List<CallSite> callsOf(String name) {

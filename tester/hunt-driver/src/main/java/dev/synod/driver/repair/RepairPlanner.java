@@ -44,10 +44,10 @@ public record RepairPlanner(ProjectSource source, boolean mayChangeSchema) {
             .collect(Collectors.groupingBy(Write::thread, TreeMap::new, Collectors.toList()))
             .values();
     List<SourceRepair> repairs = new ArrayList<>();
+    boolean callsOut = alarm.writes().stream().anyMatch(each -> each.kind() == Write.Kind.CALL);
     if (trial.kind() == Trial.Kind.CRASH || trial.kind() == Trial.Kind.REFUSAL) {
       Declined.when(
-          alarm.symptom() != Alarm.Symptom.ROWS
-              || alarm.writes().stream().anyMatch(each -> each.kind() == Write.Kind.CALL),
+          alarm.symptom() != Alarm.Symptom.ROWS || callsOut,
           "a transaction does not cover a call of another system");
       requests.stream()
           .max(Comparator.comparingInt(List::size))
@@ -65,6 +65,9 @@ public record RepairPlanner(ProjectSource source, boolean mayChangeSchema) {
             .forEach(each -> repairs.addAll(transactionAround(each)));
       }
     }
+    Declined.when(
+        callsOut && repairs.stream().anyMatch(AddedTransaction.class::isInstance),
+        "a new transaction would move the commit behind a call of another system");
     Declined.when(
         !mayChangeSchema && !changedTables(repairs).isEmpty(),
         "the tests start on a lasting database, which trying a migration would change. Use"

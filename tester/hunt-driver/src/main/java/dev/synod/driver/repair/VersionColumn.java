@@ -1,5 +1,6 @@
 package dev.synod.driver.repair;
 
+import dev.synod.core.effect.Action;
 import dev.synod.report.html.Words;
 import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.syntax.SourceType.Field;
@@ -61,21 +62,41 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
   }
 
   /**
-   * An entity that was built from a request has version 0, and a bulk update leaves the version as
-   * it is.
+   * An entity that was built from a request has version 0, and would conflict with any changed row.
    */
-  private void requireOnlyManagedUpdates(ProjectSource source) {
+  private boolean mayBeSavedAsCopy(ProjectSource source) {
     String id = entity.id().name();
-    boolean assigned =
-        !entity.id().annotations().has("GeneratedValue")
-            || source.callsOf("set" + Words.capital(id)).stream()
-                .anyMatch(each ->
-                    each.target().simpleName().equals(entity.name())
-                        && !each.arguments().toString().equals("null"))
-            || source.callsOf(id).stream()
-                .anyMatch(each -> each.receiver().startsWith(entity.name() + ".builder()"));
+    return !entity.id().annotations().has("GeneratedValue")
+        || source.callsOf("set" + Words.capital(id)).stream()
+            .anyMatch(each ->
+                each.target().simpleName().equals(entity.name())
+                    && !each.arguments().toString().equals("null"))
+        || source.callsOf(id).stream()
+            .anyMatch(each -> each.receiver().startsWith(entity.name() + ".builder()"))
+        || source
+            .methods()
+            .filter(each ->
+                each.annotations().has("PutMapping") || each.annotations().has("PatchMapping"))
+            .flatMap(each -> each.tree().getParameters().stream())
+            .anyMatch(each ->
+                each.getType().toString().equals(entity.name())
+                    && each.getModifiers().toString().contains("RequestBody"))
+        || source.mentions(
+            ".*/src/main/.*\\.java",
+            "@ModelAttribute(\\([^)]*\\))?\\s+(@\\w+\\s+)*" + entity.name() + "\\s")
+        || source
+            .operations()
+            .anyMatch(operation ->
+                operation
+                    .all(each -> source.concerns(each, table))
+                    .anyMatch(each ->
+                        each.is(Action.INSERT)
+                            && operation.entry().name().matches("(PUT|PATCH) .*")));
+  }
+
+  private void requireOnlyManagedUpdates(ProjectSource source) {
     Declined.when(
-        assigned,
+        mayBeSavedAsCopy(source),
         "the code assigns the ID of " + entity.name() + ", and such a copy would lack a version");
     Declined.when(
         source.mentions(
@@ -85,8 +106,8 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
         "a query updates " + table + ", and would not increment a version");
     Declined.when(
         source.mentions(
-            ".*/src/.*\\.(java|kt|xml|sql)",
-            "(?i)\\binto\\s+" + Pattern.quote(table) + "\\s+values\\b"),
+            ".*\\.(java|kt|xml|sql)",
+            "(?i)\\binto\\s+(\\S+\\.)?[`\"]?" + Pattern.quote(table) + "[`\"]?\\s+values\\b"),
         "a statement inserts into " + table + " without naming its columns");
   }
 }

@@ -11,9 +11,14 @@ import java.util.stream.Stream;
  *
  * @param names its IDs, beginning with the one that reports show
  * @param evidence the trials that show it, each with one alarm, beginning with the example
+ * @param related the less certain alarms that it explains
  */
 public record ConfirmedFault(
-    List<String> names, Alarm.Certainty certainty, boolean accepted, List<Entry.Tried> evidence)
+    List<String> names,
+    Alarm.Certainty certainty,
+    boolean accepted,
+    List<Entry.Tried> evidence,
+    List<Entry.Tried> related)
     implements Serializable {
 
   /** Returns the faults of a report, the most serious first. */
@@ -24,10 +29,19 @@ public record ConfirmedFault(
                 cause.names(),
                 cause.certainty(),
                 cause.acceptance() != null,
-                Stream.concat(Stream.of(cause.example()), Cause.leading(cause.sightings()).stream())
-                    .distinct()
-                    .map(each -> new Entry.Tried(each.trial(), 0, List.of(), List.of(each.alarm())))
-                    .toList()))
+                trialsOf(
+                    Stream.concat(
+                        Stream.of(cause.example()), Cause.leading(cause.sightings()).stream())),
+                trialsOf(
+                    cause.sightings().stream()
+                        .filter(each -> each.alarm().certainty() != cause.certainty()))))
+        .toList();
+  }
+
+  private static List<Entry.Tried> trialsOf(Stream<Sighting> sightings) {
+    return sightings
+        .distinct()
+        .map(each -> new Entry.Tried(each.trial(), 0, List.of(), List.of(each.alarm())))
         .toList();
   }
 

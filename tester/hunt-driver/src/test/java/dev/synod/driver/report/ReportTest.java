@@ -630,7 +630,8 @@ class ReportTest {
         List.of(step),
         false,
         List.of(),
-        List.of(conditions));
+        List.of(conditions),
+        List.of());
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.hunt.schema.MigratedSchema;
 import dev.synod.junit.hunt.schema.SchemaGaps;
@@ -205,6 +206,9 @@ final class Explorer {
         caveats.add(
             "whether an idempotency key or the ID of a task is too broad, except for a message with"
                 + " a field such as id or eventId");
+      }
+      if (!campaign.focus().equals(Focus.ALL) && Traits.readsWithoutLock(script.host())) {
+        caveats.add("a lock whose key is the user, or a row of which the data has no second one");
       }
       if (!made.performance().handlers().isEmpty()) {
         caveats.add(

@@ -93,7 +93,7 @@ final class SequentialOutcomes {
       }
       for (Call.Field field : callOf(label).map(Call::fields).orElse(List.of())) {
         Value value =
-            Documents.isNumber(field.value())
+            Documents.isNumber(field.value()) && !Secrets.isSecret(field.name())
                 ? Value.of(new BigDecimal(field.value()))
                 : Value.of(field.value());
         arguments.putIfAbsent(name + " " + field.name(), mask(field.name(), value));

@@ -73,9 +73,7 @@ final class TracedWrites {
             .filter(each ->
                 each.shape().mayShareRows(shape)
                     && (kind == Write.Kind.INSERT || returnedRowOf(each, shape)))
-            .map(each ->
-                new Write.Read(
-                    each.shape().table(), each.shape().locking(), each.transaction(), each.stack()))
+            .map(each -> new Write.Read(each.shape().table(), each.shape().locking(), each.stack()))
             .toList();
     Matcher target = TARGET.matcher(write.statement().sql());
     return new Write(

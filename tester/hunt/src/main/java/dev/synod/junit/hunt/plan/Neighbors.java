@@ -95,9 +95,28 @@ final class Neighbors {
         .distinct()
         .filter(field -> !Secrets.isSecret(field.name()))
         .sorted(Comparator.comparingInt(field -> field.value().length()))
-        .flatMap(field -> varying(recorded.call(), field::equals).stream())
+        .flatMap(field ->
+            substituting(
+                recorded.call(),
+                each -> each.equals(field) ? otherValue(recorded, field.value()) : each.value())
+                .stream())
         .limit(MOST_VARIED_VALUES)
         .toList();
+  }
+
+  /**
+   * Prefers the value of another row in the same column, because a call with an unknown key is
+   * refused.
+   */
+  private static String otherValue(Recorded recorded, String value) {
+    return recorded.rows().located().stream()
+        .flatMap(row ->
+            row.values().entrySet().stream()
+                .filter(cell -> cell.getValue().equals(value))
+                .flatMap(cell -> row.siblings().flatMap(other -> other.at(cell.getKey()).stream())))
+        .filter(other -> !other.equals(value))
+        .findFirst()
+        .orElse(next(value));
   }
 
   private static boolean hasPart(String name, String value) {

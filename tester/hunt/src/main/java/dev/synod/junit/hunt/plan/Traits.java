@@ -89,7 +89,7 @@ public final class Traits {
   }
 
   /** Whether the call reads a table that it writes, and takes no row lock with that query. */
-  static boolean readsWithoutLock(Recorded recorded) {
+  public static boolean readsWithoutLock(Recorded recorded) {
     return recorded.statements().stream()
         .flatMap(sql -> SqlShape.of(new Tokens(sql, Tokens.Syntax.STANDARD), List.of()).stream())
         .anyMatch(shape ->

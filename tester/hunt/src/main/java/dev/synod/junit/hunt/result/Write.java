@@ -43,6 +43,5 @@ public record Write(
    *
    * @param table the first of its tables
    */
-  public record Read(String table, boolean locks, int transaction, List<Place> stack)
-      implements Serializable {}
+  public record Read(String table, boolean locks, List<Place> stack) implements Serializable {}
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A row of a dump. All versions of a row are equal, because they have one key. */
@@ -37,6 +39,12 @@ public final class StoredRow {
   /** Returns the name of the table. */
   public String table() {
     return table.name();
+  }
+
+  /** Returns all rows of the table. */
+  public Stream<StoredRow> siblings() {
+    return IntStream.range(0, table.rows().size())
+        .mapToObj(at -> new StoredRow(table, table.rows().get(at)));
   }
 
   /** Returns the columns of the table. */

@@ -1,0 +1,289 @@
+package dev.synod.driver.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.driver.patch.GitDiff;
+import dev.synod.driver.patch.ProjectCopy;
+import dev.synod.driver.report.Entries;
+import dev.synod.driver.report.Suspicions;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Place;
+import dev.synod.junit.hunt.result.Write;
+import dev.synod.testing.Integration;
+import dev.synod.testing.Large;
+import dev.synod.testing.RequiresTool;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans repairs for sources whose comments mark the frames of a query and of a write. */
+class RepairPlannerTest {
+
+  private static final String ENTITY =
+      """
+      package bank;
+      @Entity
+      class Wallet {
+        @Id @GeneratedValue Long id;
+        String name;
+      }
+      """;
+
+  private static final String REPOSITORY =
+      """
+      package bank;
+      interface Wallets extends JpaRepository<Wallet, Long> {
+        boolean existsByName(String name);
+      }
+      """;
+
+  private static final String DEPOSIT =
+      """
+      void pay(long id) {
+        Wallet wallet = wallets.findById(id).orElseThrow(); // read 1
+        wallets.save(wallet); // write 1
+      }
+      """;
+
+  private static final String OPEN =
+      """
+      void pay(String name) {
+        if (wallets.existsByName(name)) throw new Refusal(); // read 1
+        wallets.save(new Wallet(name)); // write 1
+      }
+      """;
+
+  @TempDir private Path root;
+
+  private void write(String name, String text) throws IOException {
+    Path file = root.resolve("my bank/src/" + name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+  }
+
+  private Draft draft(String members, Write.Kind kind, RepairPlanner.Strategy strategy)
+      throws IOException {
+    String code =
+        "package bank;\n@SpringBootApplication @RestController\nclass Bank {\n  Wallets wallets;\n"
+            + members.indent(2)
+            + "}";
+    write("main/java/bank/Bank.java", members.contains("\r") ? code.replace("\n", "\r\n") : code);
+    write("main/java/bank/Wallet.java", ENTITY);
+    write("main/java/bank/Wallets.java", REPOSITORY);
+    ProjectCopy copy = ProjectCopy.of(root.resolve("my bank"), root.resolve("copy"));
+    ProjectSource source =
+        new ProjectSource(
+            copy.root(),
+            copy.files(),
+            members.contains("Mapping")
+                ? Suspicions.read(copy.root(), copy.root(), Duration.ofMinutes(1)).applications()
+                : List.of());
+    List<Write> writes =
+        Stream.of("A", "B")
+            .map(thread ->
+                new Write(
+                    thread,
+                    kind,
+                    "wallet",
+                    "wallet",
+                    List.of("name"),
+                    1,
+                    stack(code, "write"),
+                    List.of(new Write.Read("wallet", false, stack(code, "read")))))
+            .toList();
+    Alarm alarm =
+        new Alarm(
+            Alarm.Certainty.FINDING,
+            Alarm.Symptom.ROWS,
+            "",
+            "",
+            List.of(),
+            "",
+            null,
+            List.of(),
+            null,
+            List.of(),
+            false,
+            List.of(),
+            List.of(),
+            writes);
+    return Draft.of(
+        source,
+        new RepairPlanner(source, true).repairsOf(Entries.race("pay", "pay"), alarm, strategy));
+  }
+
+  private static List<Place> stack(String code, String mark) {
+    return Pattern.compile("// " + mark + " \\d")
+        .matcher(code)
+        .results()
+        .sorted(Comparator.comparing(each -> each.group()))
+        .map(each ->
+            new Place(
+                "bank.Bank",
+                "pay",
+                "Bank.java",
+                (int) code.substring(0, each.end()).lines().count()))
+        .toList();
+  }
+
+  private String repaired(String members, Write.Kind kind) throws IOException {
+    return draft(members, kind, RepairPlanner.Strategy.LOCK).files().entrySet().stream()
+        .map(each -> each.getKey().getFileName() + "\n" + each.getValue().text())
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void aGetterThatAReaderSharesIsCopied() throws IOException {
+    String members =
+        DEPOSIT.replace("wallets.findById(id).orElseThrow()", "find(id)")
+            + """
+            public Wallet find(long id) {
+              return wallets.findById(id).orElseThrow(); // read 2
+            }
+            String show(long id) { return find(id).name; }
+            """;
+
+    assertThat(repaired(members, Write.Kind.UPDATE))
+        .contains(
+            "  @Transactional\n  void pay",
+            "= findForUpdate(id)",
+            "private Wallet findForUpdate(long id) {\n    return wallets.findLockedById(id)",
+            "return find(id).name",
+            "return wallets.findById(id)");
+  }
+
+  @Test
+  @Large
+  void aStubbedFinderIsKept() throws IOException {
+    write("test/java/BankTest.java", "class BankTest { @Mock Wallets all; { all.findById(1L); } }");
+
+    assertThat(repaired(DEPOSIT, Write.Kind.UPDATE))
+        .contains("wallets.findLockedById(id);\n    Wallet wallet = wallets.findById(id)");
+  }
+
+  @Test
+  @Large
+  void theRowsOfALoopAreLockedInOneOrder() throws IOException {
+    String members =
+        DEPOSIT.replace(
+                "(long id) {",
+                "(List<Item> items) { for (Item item : items) { long id = item.id();")
+            + "}";
+
+    assertThat(repaired(members, Write.Kind.UPDATE))
+        .containsIgnoringWhitespaces(
+            "items.stream().map(item -> item.id()).filter(Objects::nonNull).sorted()"
+                + ".forEach(wallets::findLockedById); for");
+  }
+
+  @ParameterizedTest
+  @Large
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          V1_09__a.sql | create table wallet (id int); | V1_10__add_uk_wallet_name.sql
+          schema.sql   | create table wallet (id int); | (id int, constraint uk_wallet_name unique
+          log.xml      | <databaseChangeLog></databaseChangeLog> | <sql>ALTER TABLE wallet ADD
+          log.yaml     | databaseChangeLog:            | sql: ALTER TABLE wallet ADD
+          log.sql      | --liquibase formatted sql     | --changeset synod:add_uk_wallet_name
+          """)
+  void aKeyGoesWhereTheSchemaIsDefined(String file, String text, String expected)
+      throws IOException {
+    write("main/resources/" + file, text);
+
+    assertThat(repaired(OPEN, Write.Kind.INSERT))
+        .contains(expected, "@UniqueConstraint", "HttpStatus.CONFLICT");
+  }
+
+  @Test
+  @Large
+  void aConflictGetsTheErrorFormatOfTheProject() throws IOException {
+    write(
+        "main/java/bank/Errors.java",
+        """
+        @RestControllerAdvice
+        class Errors {
+          @ExceptionHandler(MissingException.class)
+          Reply missing(MissingException e) { return new Reply(HttpStatus.GONE, e.getMessage()); }
+        }
+        """);
+
+    assertThat(repaired(OPEN, Write.Kind.INSERT))
+        .contains("new Reply(HttpStatus.CONFLICT, \"The request");
+  }
+
+  @ParameterizedTest
+  @Large
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INSERT | if (      | if (!name.isBlank()) if (     | does not simply refuse
+          INSERT | if (      | if (isStrict && | does not simply refuse
+          INSERT | throw new Refusal() | return      | does not simply refuse
+          INSERT | ByName(name) | ByName(ADMIN)      | does more than compare
+          INSERT | ByName    | ByNameIgnoreCase      | does more than compare
+          INSERT | void | @PutMapping void a() { wallets.save(new Wallet()); } void | without
+          UPDATE | (wallet); | (wallet); if (id < 0) throw new Refusal(); | could roll back
+          UPDATE | void pay  | void all() { for (long id : ids) pay(id); } void pay | in a loop
+          UPDATE | wallets.findById(id) | user.wallet() | through an association
+          """)
+  void aRepairThatMayChangeTheBehaviorIsDeclined(
+      Write.Kind kind, String old, String changed, String reason) {
+    assertThatThrownBy(() ->
+            repaired((kind == Write.Kind.INSERT ? OPEN : DEPOSIT).replace(old, changed), kind))
+        .isInstanceOf(Declined.class)
+        .hasMessageContaining(reason);
+  }
+
+  @ParameterizedTest
+  @Large
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          void put(Wallet given) { given.setId(1L); }                        | assigns the ID
+          @PutMapping("/a") void put(@RequestBody Wallet a) { wallets.save(a); } | assigns the ID
+          String sql = "update Wallet w set name = 1";                       | would not increment
+          String sql = "insert into `wallet` values (1)";                    | without naming
+          """)
+  void aVersionThatOtherCodeWouldBreakIsDeclined(String member, String reason) {
+    assertThatThrownBy(
+            () -> draft(DEPOSIT + member, Write.Kind.UPDATE, RepairPlanner.Strategy.VERSION))
+        .isInstanceOf(Declined.class)
+        .hasMessageContaining(reason);
+  }
+
+  @Test
+  @Integration
+  @RequiresTool("git")
+  void gitAppliesAPatchThatKeepsTheEncodingAndTheLineEnds()
+      throws IOException, InterruptedException {
+    Draft draft = draft("// Gebühr\r\n" + DEPOSIT, Write.Kind.UPDATE, RepairPlanner.Strategy.LOCK);
+    assertThat(new ProcessBuilder("git", "init", "-q", root.toString()).start().waitFor()).isZero();
+    Files.write(
+        root.resolve("patch"), GitDiff.of(draft, root.resolve("copy"), root.resolve("my bank")));
+
+    assertThat(new ProcessBuilder("git", "-C", root.toString(), "apply", "patch").start().waitFor())
+        .isZero();
+
+    assertThat(root.resolve("my bank/src/main/java/bank/Bank.java"))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("// Gebühr\r\n  @Transactional\r\n", "findLockedById")
+        .doesNotContainPattern("[^\r]\n")
+        .endsWith("}");
+  }
+}

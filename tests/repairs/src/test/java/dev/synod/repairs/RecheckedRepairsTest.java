@@ -1,0 +1,107 @@
+package dev.synod.repairs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.synod.driver.recheck.HuntRecord;
+import dev.synod.driver.recheck.Recheck;
+import dev.synod.junit.hunt.result.Focus;
+import dev.synod.testing.Integration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+
+/** Rechecks right and wrong repairs of one lost update on PostgreSQL. */
+@Integration
+@Timeout(value = 1, unit = TimeUnit.HOURS)
+class RecheckedRepairsTest {
+
+  private static final String DESK =
+      """
+      sql: insert into wallet values ('ann', 100);
+      test: post("/withdrawals?amount=30");
+      int read(String end) {
+        return jdbc.queryForObject("select balance from wallet " + end, int.class);
+      }
+      int write(int value, String end) {
+        return jdbc.update("update wallet set balance = ? " + end, value);
+      }
+      boolean swap(int old, int amount) { return write(old - amount, "where balance = " + old) > 0; }
+      void inTransaction(Runnable work) { transaction.executeWithoutResult(any -> work.run()); }
+      @PostMapping("/withdrawals") void withdraw(int amount) { %s }
+      """;
+
+  private static final String FAULTY = "write(read(\"\") - amount, \"\");";
+  private static final String LOCKED =
+      "inTransaction(() -> write(read(\"for update\") - amount, \"\"));";
+
+  /** A body of the endpoint, with a part of the reason why it is not fixed. */
+  private record Attempt(String title, String body, String reason) {}
+
+  private static final List<Attempt> ATTEMPTS =
+      List.of(
+          new Attempt("a row lock", LOCKED, ""),
+          new Attempt("a reported conflict", "if (!swap(read(\"\"), amount)) throw refusal();", ""),
+          new Attempt("no write", "read(\"\");", "no longer writes"),
+          new Attempt("an exception", "throw refusal();", "no longer succeeds"),
+          new Attempt("an ignored conflict", "swap(read(\"\"), amount);", "still a finding"),
+          new Attempt(
+              "an unhandled conflict",
+              "if (!swap(read(\"\"), amount)) throw new ConcurrencyFailureException(\"\");",
+              "new server error"),
+          new Attempt(
+              "a lock with the wrong key",
+              "inTransaction(() -> { jdbc.queryForList(\"select pg_advisory_xact_lock(?)\","
+                  + " amount);"
+                  + FAULTY
+                  + "});",
+              "still a finding"),
+          new Attempt("a monitor", "synchronized (this) {" + FAULTY + "}", "on two instances"),
+          new Attempt(
+              "another amount",
+              LOCKED.replace("- amount", "+ amount"),
+              "balance is 130, but was 70"));
+
+  @TestFactory
+  Stream<DynamicTest> onlyARepairThatKeepsTheBehaviorIsFixed()
+      throws IOException, InterruptedException {
+    Path root = RepairsTest.newDirectory();
+    List<ShopProject> projects = new ArrayList<>();
+    for (Attempt each : ATTEMPTS) {
+      Path directory = root.resolve("case" + projects.size());
+      projects.add(ShopProject.of(DESK.formatted(each.body()), directory));
+      new Focus(List.of("POST /withdrawals"))
+          .write(Files.createDirectory(directory.resolve("target")));
+    }
+    projects.add(ShopProject.of(DESK.formatted(FAULTY), root.resolve("faulty")));
+    ProjectHunts.run(projects, Files.createDirectory(root.resolve("target")));
+    HuntRecord record = ProjectHunts.recordOf(projects.getLast());
+
+    return ATTEMPTS.stream()
+        .map(each ->
+            dynamicTest(
+                each.title(),
+                () -> {
+                  Recheck recheck =
+                      Recheck.of(
+                          record.faults().getFirst(),
+                          record,
+                          ProjectHunts.recheckOf(projects.get(ATTEMPTS.indexOf(each))));
+
+                  assertThat(recheck.result())
+                      .as(recheck.toString())
+                      .isEqualTo(
+                          each.reason().isEmpty()
+                              ? Recheck.Result.FIXED
+                              : Recheck.Result.NOT_FIXED);
+                  assertThat(recheck.failures().toString()).contains(each.reason());
+                }));
+  }
+}

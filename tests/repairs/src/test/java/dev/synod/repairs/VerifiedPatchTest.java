@@ -1,0 +1,76 @@
+package dev.synod.repairs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.synod.driver.patch.GitDiff;
+import dev.synod.driver.patch.PatchSearch;
+import dev.synod.driver.patch.ProjectCopy;
+import dev.synod.driver.recheck.HuntRecord;
+import dev.synod.driver.repair.ProjectSource;
+import dev.synod.driver.repair.RepairPlanner;
+import dev.synod.testing.Integration;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Hunts a service with one fault for each mechanical repair on PostgreSQL, and then its patched
+ * copy.
+ */
+@Integration
+@Timeout(value = 1, unit = TimeUnit.HOURS)
+class VerifiedPatchTest {
+
+  @Test
+  void eachRepairPassesItsRecheck() throws IOException, InterruptedException {
+    Path root = RepairsTest.newDirectory();
+    ShopProject faulty =
+        ShopProject.of(
+            Files.readString(Path.of("src/test/resources/Patchable.txt")), root.resolve("desk"));
+    ProjectHunts.run(List.of(faulty), Files.createDirectory(root.resolve("target")));
+    HuntRecord record = ProjectHunts.recordOf(faulty);
+    ProjectCopy copy = ProjectCopy.of(faulty.directory(), root.resolve("copy"));
+    ProjectSource source =
+        new ProjectSource(copy.root(), copy.files(), faulty.review().applications());
+
+    PatchSearch.Result result =
+        new PatchSearch(
+                record,
+                new RepairPlanner(source, true),
+                (draft, focus) -> {
+                  Path directory = Files.createTempDirectory(root, "patched").resolve("desk");
+                  copy.writeWith(draft, directory);
+                  focus.write(Files.createDirectory(directory.resolve("target")));
+                  ShopProject patched =
+                      new ShopProject(faulty.source(), faulty.version(), directory);
+                  assertThatCode(() ->
+                          ProjectHunts.run(
+                              List.of(patched),
+                              Files.createDirectory(directory.resolveSibling("target"))))
+                      .doesNotThrowAnyException();
+                  return ProjectHunts.recheckOf(patched);
+                })
+            .run();
+
+    assertThat(record.mayChangeSchema()).as("on a server that outlasts the tests").isFalse();
+    assertThat(result.declined()).isEmpty();
+    assertThat(
+            new String(
+                GitDiff.of(result.draft(), copy.root(), faulty.directory()),
+                StandardCharsets.UTF_8))
+        .contains(
+            "wallets.findLockedByCustomer(",
+            "Stream.of(from, to)",
+            "where id = ? for update",
+            "unique (name)",
+            "uk_customer_email",
+            "@Transactional\n   void pair",
+            "@Version");
+  }
+}

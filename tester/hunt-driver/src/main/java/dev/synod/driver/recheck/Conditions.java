@@ -167,13 +167,22 @@ final class Conditions {
               + fault.name()
               + ", which remains");
     }
+    // A lock, a version or a key can add a deadlock or an error to a bystander, but no race.
+    if (finding
+        && evidence.isEmpty()
+        && earlier.isEmpty()
+        && alarm.symptom() != Alarm.Symptom.DEADLOCK) {
+      return Recheck.limit("the finding" + where + ", which the hunt had not tried");
+    }
     if (finding) {
       return Recheck.failure(
           "There is "
               + (known || earlier.isEmpty() ? "another" : "a new")
               + " finding"
               + where
-              + ".");
+              + (earlier.isEmpty()
+                  ? ", which the hunt had not tried; hunt with a higher --time-limit."
+                  : "."));
     }
     if (alarm.symptom() == Alarm.Symptom.ERROR) {
       return rateError(trial, where, !earlier.isEmpty() && !has(earlier, alarm));

@@ -224,6 +224,13 @@ final class Conditions {
                 + ".");
   }
 
+  private boolean isJob(List<String> operations) {
+    return now.all(Entry.Called.class).stream()
+        .anyMatch(each ->
+            each.kind() == Operation.Kind.JOB
+                && operations.stream().allMatch(each.operation()::equals));
+  }
+
   private boolean callsService(Trial trial) {
     return now.all(Entry.Called.class).stream()
         .anyMatch(each ->
@@ -256,6 +263,11 @@ final class Conditions {
         || TrialGroup.of(trial).among(triedNow).stream()
             .anyMatch(each -> each.trial().instances() >= instances)) {
       return Recheck.EMPTY;
+    }
+    if (trial.kind() == Trial.Kind.RACE
+        && trial.operations().stream()
+            .allMatch(each -> now.entries().contains(new Entry.SingleRun(each)))) {
+      return Recheck.limit(trial.title() + ", because only one instance now starts the job");
     }
     Recheck partners =
         trial.operations().stream().map(this::checkReach).reduce(Recheck.EMPTY, Recheck::and);
@@ -298,24 +310,20 @@ final class Conditions {
    * does.
    */
   private Recheck compareSequentialCalls() {
-    boolean ofRace =
-        evidence.stream().allMatch(each -> each.trial().kind() == Trial.Kind.RACE)
-            && before.all(Entry.Called.class).stream()
-                .noneMatch(each ->
-                    each.kind() == Operation.Kind.JOB
-                        && focus.operations().equals(List.of(each.operation())));
+    boolean ofJob = !evidence.isEmpty() && isJob(focus.operations());
+    boolean ofRace = evidence.stream().allMatch(each -> each.trial().kind() == Trial.Kind.RACE);
     List<Entry.Sequential> earlier =
         before.all(Entry.Sequential.class).stream()
             .filter(each -> includes(each.trial()) && each.trial().kind() != Trial.Kind.REFUSAL)
             .filter(each ->
-                ofRace || (each.trial().kind() != Trial.Kind.RACE || showedFault(each.trial())))
+                ofJob ? each.calls().size() == 1 : ofRace || each.trial().kind() != Trial.Kind.RACE)
             .toList();
     if (earlier.isEmpty()
         && !evidence.isEmpty()
         && evidence.getFirst().trial().kind() == Trial.Kind.REFUSAL) {
       return Recheck.limit("a call that succeeds, because the hunt has made none");
     }
-    return new SequentialComparison(Exclusions.of(run.ignored()))
+    return new SequentialComparison(Exclusions.of(run.ignored()), ofJob || !ofRace)
         .compare(earlier, now.all(Entry.Sequential.class));
   }
 

@@ -39,10 +39,12 @@ final class SequentialComparison {
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?![T ]\\d)");
 
   private final Exclusions ignored;
+  private final boolean mayChangeKeys;
   private final Set<String> added = new TreeSet<>();
   private Duration tolerance = TOLERANCE;
 
-  SequentialComparison(Exclusions ignored) {
+  SequentialComparison(Exclusions ignored, boolean mayChangeKeys) {
+    this.mayChangeKeys = mayChangeKeys;
     this.ignored = ignored;
   }
 
@@ -56,7 +58,8 @@ final class SequentialComparison {
       List<Entry.Sequential> same =
           later.stream()
               .filter(each ->
-                  TrialGroup.of(old.trial()).has(each.trial()) && each.calls().equals(old.calls()))
+                  Set.copyOf(old.trial().operations()).equals(Set.copyOf(each.trial().operations()))
+                      && each.calls().equals(old.calls()))
               .toList();
       // A race has an order with one call only if the other has lost a conflict, which a repair
       // changes.
@@ -84,6 +87,9 @@ final class SequentialComparison {
                 Recheck.limit(
                     "the text of error responses, and times that differ by less than "
                         + Formatting.count(tolerance.toHours(), "hour")));
+    if (mayChangeKeys) {
+      all = all.and(Recheck.limit("whether the keys of messages and remote calls are as before"));
+    }
     return ignored.names().isEmpty()
         ? all
         : all.and(Recheck.limit("what --ignore names: " + String.join(", ", ignored.names())));
@@ -160,9 +166,8 @@ final class SequentialComparison {
         columns.forEach(name -> excluded.add("response." + name));
       }
     }
-    if (old.effects().stream().allMatch(each -> each.key() == null)
-        && now.effects().stream().anyMatch(each -> each.key() != null)) {
-      added.add("keys of outgoing calls");
+    if (mayChangeKeys) {
+
       excluded.add("effect.key");
     }
     Set<String> unused = unusedTables(old, now);

@@ -191,7 +191,9 @@ public record RepairPlanner(ProjectSource source, boolean mayChangeSchema) {
                         .entityOf(each.table())
                         .orElseThrow(() ->
                             new Declined(
-                                each.table() + " has no JPA entity that could have a version")),
+                                "the table "
+                                    + each.table()
+                                    + " has no JPA entity that could have a version")),
                     each.spelling())));
     if (!repairs.isEmpty() && hasSeveralTransactions(all)) {
       repairs.addAll(transactionAround(all));

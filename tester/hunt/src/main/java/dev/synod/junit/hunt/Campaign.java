@@ -78,7 +78,7 @@ final class Campaign {
    */
   long endOfShare(int parts) {
     long now = System.currentTimeMillis();
-    return focus.equals(Focus.ALL) ? now + (deadlineMillis - now) / parts : deadlineMillis;
+    return isRecheck() ? deadlineMillis : now + (deadlineMillis - now) / parts;
   }
 
   /** Without the JUnit Platform, nothing announces the end of the tests but that of the JVM. */
@@ -112,6 +112,10 @@ final class Campaign {
   /** Keeps the result of a Spring test, which nothing else does without the JUnit Platform. */
   void keepResult(String test, boolean passed) {
     TestResults.append(Path.of(directory), test, passed);
+  }
+
+  boolean isRecheck() {
+    return !focus.equals(Focus.ALL);
   }
 
   Focus focus() {

@@ -11,7 +11,6 @@ import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
-import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.hunt.schema.MigratedSchema;
 import dev.synod.junit.hunt.schema.SchemaGaps;
@@ -207,7 +206,7 @@ final class Explorer {
             "whether an idempotency key or the ID of a task is too broad, except for a message with"
                 + " a field such as id or eventId");
       }
-      if (!campaign.focus().equals(Focus.ALL) && Traits.readsWithoutLock(script.host())) {
+      if (campaign.isRecheck() && Traits.readsWithoutLock(script.host())) {
         caveats.add("a lock whose key is the user, or a row of which the data has no second one");
       }
       if (!made.performance().handlers().isEmpty()) {
@@ -239,7 +238,10 @@ final class Explorer {
       if (InconclusiveTrials.isCutShort(compared)) {
         return new Late();
       }
-      Optional<String> vacuity = InconclusiveTrials.of(compared);
+      // A recheck compares the sequential calls, which shows a write that is missing.
+      Optional<String> vacuity =
+          InconclusiveTrials.of(
+              compared, campaign.isRecheck() && script.trial().kind() == Trial.Kind.RACE);
       if (vacuity.isPresent()) {
         return new Unfit(vacuity.get());
       }

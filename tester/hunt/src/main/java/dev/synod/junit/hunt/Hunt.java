@@ -1,6 +1,7 @@
 package dev.synod.junit.hunt;
 
 import dev.synod.core.api.Internal;
+import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Planner;
@@ -113,6 +114,9 @@ public final class Hunt {
     }
     if (recorded.partners().exchanges().stream().anyMatch(RecordedExchange::isInvented)) {
       add(new Entry.InventedResponse(name));
+    }
+    if (recorded.call() instanceof JobCall job && !job.runsOnEachInstance()) {
+      add(new Entry.SingleRun(name));
     }
     arrived.add(recorded);
   }

@@ -15,10 +15,17 @@ final class InconclusiveTrials {
             && compared.omissions().contains(Compared.Omission.DEADLINE));
   }
 
-  /** Returns why a trial without a question shows nothing. */
-  static Optional<String> of(Compared compared) {
+  /**
+   * Returns why a trial without a question shows nothing.
+   *
+   * @param mayCancel whether the calls may undo each other, as opposite transfers do
+   */
+  static Optional<String> of(Compared compared, boolean mayCancel) {
     return compared.doubts().isEmpty()
-        ? compared.omissions().stream().flatMap(each -> reason(each).stream()).findFirst()
+        ? compared.omissions().stream()
+            .filter(each -> !mayCancel || each != Compared.Omission.NOTHING_WRITTEN)
+            .flatMap(each -> reason(each).stream())
+            .findFirst()
         : Optional.empty();
   }
 

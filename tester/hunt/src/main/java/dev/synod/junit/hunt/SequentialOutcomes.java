@@ -66,6 +66,9 @@ final class SequentialOutcomes {
       if (step instanceof Step.Start start && start.name().equals(label)) {
         return Optional.of(start.call());
       }
+      if (step instanceof Step.Enqueue enqueue && enqueue.name().equals(label)) {
+        return Optional.of(script.host().call());
+      }
       if (step instanceof Step.Await await && await.name().equals(label)) {
         return Optional.of(await.call());
       }
@@ -83,7 +86,7 @@ final class SequentialOutcomes {
     for (String label : sample.order()) {
       String name = "call " + (sample.order().indexOf(label) + 1);
       Reply reply = outcome.replies().get(label);
-      if (reply != null) {
+      if (reply != null && !(script.steps().getFirst() instanceof Step.Enqueue)) {
         Map<String, String> headers = new TreeMap<>(reply.headers());
         headers.replaceAll((header, text) -> mask(header, text));
         replies.put(

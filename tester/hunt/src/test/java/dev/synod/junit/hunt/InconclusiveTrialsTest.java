@@ -15,12 +15,13 @@ class InconclusiveTrialsTest {
 
   @Test
   void aTrialThatCouldNotHaveFailedIsNotMade() {
-    assertThat(InconclusiveTrials.of(passed(Omission.UNKNOWN_EXCLUSION))).isEmpty();
-    assertThat(InconclusiveTrials.of(passed(Omission.NO_SUCCESS)).orElseThrow())
+    assertThat(InconclusiveTrials.of(passed(Omission.UNKNOWN_EXCLUSION), false)).isEmpty();
+    assertThat(InconclusiveTrials.of(passed(Omission.NO_SUCCESS), false).orElseThrow())
         .contains("rejected");
-    assertThat(InconclusiveTrials.of(passed(Omission.NOTHING_WRITTEN)).orElseThrow())
+    assertThat(InconclusiveTrials.of(passed(Omission.NOTHING_WRITTEN), false).orElseThrow())
         .contains("no compared");
-    assertThat(InconclusiveTrials.of(passed(Omission.UNDECIDED)).orElseThrow())
+    assertThat(InconclusiveTrials.of(passed(Omission.NOTHING_WRITTEN), true)).isEmpty();
+    assertThat(InconclusiveTrials.of(passed(Omission.UNDECIDED), false).orElseThrow())
         .contains("not be compared");
     assertThat(InconclusiveTrials.isCutShort(passed(Omission.DEADLINE))).isTrue();
     assertThat(InconclusiveTrials.isCutShort(passed())).isFalse();

@@ -166,6 +166,9 @@ public sealed interface Entry extends Serializable {
    */
   record LastingDatabase() implements Entry {}
 
+  /** A library starts a job on only one instance, so the job has no race with itself. */
+  record SingleRun(String job) implements Entry {}
+
   /** A context with this database has made a trial. */
   record TriedOn(Schema schema) implements Entry {}
 

@@ -50,7 +50,7 @@ public final class AssistantServer {
     return new ProtocolServer(
         Implementation.builder("synod", version).build(),
         INSTRUCTIONS,
-        new Features(tools, guides.resources(), Prompts.specifications()));
+        new Features(tools, guides.resources(), guides.aliases(), Prompts.specifications()));
   }
 
   /** Serves one client until it closes the input. */

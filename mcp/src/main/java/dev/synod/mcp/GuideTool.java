@@ -5,32 +5,24 @@ import dev.synod.mcp.SectionIndex.Match;
 import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 
-/** Answers a {@code guide} call with a few sections, and names the sections to read next. */
+/** Answers a {@code guide} call with a page, or with the sections that best match a question. */
 final class GuideTool {
 
-  /** The limit of a whole answer, as {@link Section#tokens} counts. */
-  private static final int MAX_TOKENS = 1_500;
+  /** In characters: about 7,500 tokens. Clients limit results, so a longer page is divided. */
+  static final int MAX_PAGE_LENGTH = 30_000;
 
-  private static final int MAX_TEXT_TOKENS = 1_320;
   private static final int MAX_NAME_LENGTH = 100;
-  private static final int MATCHES_SHOWN = 3;
-  private static final int MATCHES_NAMED = 8;
-
-  /** A match with less than this share of the best score is only named. */
-  private static final double CLOSE_SCORE = 0.6;
-
-  /** The share of a question that a section must contain, unless the client has chosen the page. */
-  private static final double MIN_COVERAGE = 0.3;
-
-  private static final String ASK_AGAIN = "Ask again with two to four technical terms.";
+  private static final int MATCHES_SHOWN = 8;
+  private static final String ASK_AGAIN =
+      "Ask again with two to four technical terms, or choose a page from the topic index.";
 
   private final List<Section> sections;
   private final SectionIndex index;
@@ -48,10 +40,10 @@ final class GuideTool {
     Map.of(
             "question",
                 "A question, or better its technical terms, in English: the search matches words,"
-                    + " not meaning. With topic, searches only that page.",
-            "topic", "A page to read from its start, such as saga. index describes all pages.",
+                    + " not meaning. With topic, it selects sections only if the page is long.",
+            "topic", "A page, such as saga. index lists all pages with their headings.",
             "section",
-                "A section that an answer has named, as TOPIC#ANCHOR; with topic, a heading.")
+                "The section from which to read a page, as TOPIC#ANCHOR; with topic, a heading.")
         .forEach(
             (name, text) -> arguments.put(name, Map.of("type", "string", "description", text)));
     Mono<GuideTool> tool = Mono.fromSupplier(sections).map(GuideTool::new).cache();
@@ -59,8 +51,8 @@ final class GuideTool {
         McpSchema.Tool.builder("guide", Map.of("type", "object", "properties", arguments))
             .title("Search the manual")
             .description(
-                "Answers from Synod's manual in at most 1,500 tokens, and names the sections to"
-                    + " read next. Ask one specific question before you give advice or write code."
+                "Reads Synod's manual. Returns a whole page for a topic, or the eight best sections"
+                    + " for a question. Call it before you give advice or write code."
                     + "\nTopics, which index describes:\n"
                     + topics)
             .annotations(Tools.hints("Search the manual", true, false, false))
@@ -77,7 +69,7 @@ final class GuideTool {
     if (topic.isEmpty() && section.isEmpty()) {
       return question.isEmpty()
           ? result("guide: expected a question, a topic or a section", true)
-          : result(search(question, sections, ""), false);
+          : result(search(question, sections), false);
     }
     boolean qualified = topic.isEmpty() || section.indexOf('#') > 0;
     String[] given = ((qualified ? section : topic + "#" + section) + "#").split("#+", -1);
@@ -88,89 +80,52 @@ final class GuideTool {
       String name = given[0].substring(0, Math.min(given[0].length(), MAX_NAME_LENGTH));
       return result(Suggestions.unknown("topic", name, topics, topics.size()), true);
     }
-    return result(
-        question.isEmpty() || !given[1].isEmpty()
-            ? read(page, Section.anchorOf(given[1].isEmpty() ? target[1] : given[1]))
-            : search(question, page, ""),
-        false);
+    if (question.isEmpty() || !given[1].isEmpty()) {
+      return result(read(page, Section.anchorOf(given[1].isEmpty() ? target[1] : given[1])), false);
+    }
+    String whole = markdown(page);
+    return result(whole.length() <= MAX_PAGE_LENGTH ? whole : search(question, page), false);
   }
 
-  /** Returns as much of a page as fits, from a section on. */
-  private String read(List<Section> page, String anchor) {
-    List<Section> rest =
-        new ArrayList<>(
-            page.stream()
-                .dropWhile(each -> !anchor.isEmpty() && !each.anchor().equals(anchor))
-                .toList());
-    if (rest.isEmpty()) {
-      return search(anchor, page, "The page has no such section, so its words were searched.\n\n");
+  /** Returns a page from a section on. Headings change, so an unknown one is not an error. */
+  private static String read(List<Section> page, String anchor) {
+    int start = anchor.isEmpty() ? 0 : page.stream().map(Section::anchor).toList().indexOf(anchor);
+    if (start < 0) {
+      return "The page has no such section, so it is shown from its start.\n\n" + read(page, "");
     }
-    StringBuilder text = new StringBuilder(rest.removeFirst().markdown());
-    while (!rest.isEmpty()
-        && Section.tokens(text + rest.getFirst().markdown()) <= MAX_TEXT_TOKENS) {
-      text.append(rest.removeFirst().markdown());
+    StringBuilder text = new StringBuilder();
+    for (int i = start; i < page.size(); i++) {
+      String next = page.get(i).markdown();
+      if (i > start && text.length() + next.length() > MAX_PAGE_LENGTH) {
+        return text + "The page continues in these sections: " + ids(page.subList(i, page.size()));
+      }
+      text.append(next);
     }
-    return rest.isEmpty()
-        ? text + "End of the page."
-        : withNames(text + continuation(rest.removeFirst()), "Later sections:", rest);
+    return text.toString();
   }
 
-  private String search(String question, List<Section> scope, String note) {
-    boolean onePage = scope.size() < sections.size();
+  private String search(String question, List<Section> scope) {
     List<Match> matches =
         index.search(question).stream()
             .filter(each -> scope.contains(each.section()))
-            .filter(each -> onePage || each.coverage() >= MIN_COVERAGE)
-            .limit(MATCHES_NAMED)
+            .limit(MATCHES_SHOWN)
             .toList();
     if (matches.isEmpty()) {
-      String none = note + "No section matches. " + ASK_AGAIN;
-      return withNames(none, " The page has:", onePage ? scope : List.of());
+      return "No section matches. " + ASK_AGAIN;
     }
-    StringBuilder text = new StringBuilder(note);
-    if (matches.getFirst().coverage() < 0.5) {
-      text.append("The best match lacks key words of the question, and may not answer it. ")
-          .append(ASK_AGAIN)
-          .append("\n\n");
-    }
-    List<Section> others = new ArrayList<>();
-    for (int rank = 0; rank < matches.size(); rank++) {
-      Match match = matches.get(rank);
-      String found = withContinuation(match.section());
-      boolean close =
-          rank < MATCHES_SHOWN && match.score() >= CLOSE_SCORE * matches.getFirst().score();
-      if (rank == 0 || (close && Section.tokens(text + found) <= MAX_TEXT_TOKENS)) {
-        text.append(found);
-      } else {
-        others.add(match.section());
-      }
-    }
-    return withNames(text.toString(), "Other matching sections:", others);
+    String advice =
+        matches.getFirst().coverage() < 0.5
+            ? "The best match lacks key words of the question, and may not answer it. " + ASK_AGAIN
+            : "The best match is first. For a whole page, pass the name before # as the topic.";
+    return advice + "\n\n" + markdown(matches.stream().map(Match::section).toList());
   }
 
-  private String withContinuation(Section section) {
-    int next = sections.indexOf(section) + 1;
-    boolean continues =
-        next < sections.size() && sections.get(next).topic().equals(section.topic());
-    return section.markdown() + (continues ? continuation(sections.get(next)) : "");
+  private static String markdown(List<Section> sections) {
+    return sections.stream().map(Section::markdown).collect(Collectors.joining());
   }
 
-  private static String continuation(Section next) {
-    return "The page continues in section `" + next.id() + "`.\n\n";
-  }
-
-  /** Appends as many names as fit, and counts the others. */
-  private static String withNames(String text, String label, List<Section> named) {
-    StringBuilder all = new StringBuilder(named.isEmpty() ? text.strip() : text + label);
-    for (int i = 0; i < named.size(); i++) {
-      String name = " " + named.get(i).id();
-      String more = " and " + (named.size() - i) + " more";
-      if (Section.tokens(all + name + more) > MAX_TOKENS) {
-        return all + more;
-      }
-      all.append(name);
-    }
-    return all.toString();
+  private static String ids(List<Section> sections) {
+    return sections.stream().map(Section::id).collect(Collectors.joining(" "));
   }
 
   private static CallToolResult result(String text, boolean isError) {

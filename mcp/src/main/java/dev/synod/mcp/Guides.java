@@ -7,18 +7,18 @@ import io.modelcontextprotocol.server.McpServerFeatures.AsyncToolSpecification;
 import io.modelcontextprotocol.spec.McpSchema.ReadResourceResult;
 import io.modelcontextprotocol.spec.McpSchema.Resource;
 import io.modelcontextprotocol.spec.McpSchema.TextResourceContents;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import reactor.core.publisher.Mono;
 
 /**
- * The skills and the pages of the {@link Manual}, in Markdown. They are resources, and answers of a
- * tool, because many clients give their assistants only tools.
+ * The pages of the {@link Manual}, and the skills that have no page, in Markdown. They are
+ * resources, and answers of a tool, because many clients give their assistants only tools.
  */
 final class Guides {
 
@@ -29,7 +29,7 @@ final class Guides {
   private static final String REFERENCE = "synod://reference/";
   private static final String MARKDOWN = "text/markdown";
 
-  private record Guide(String part, String uri, String description, String summary, String text) {}
+  private record Guide(String part, String uri, String description, String text) {}
 
   private final Map<String, Guide> guides = new LinkedHashMap<>();
 
@@ -47,7 +47,7 @@ final class Guides {
       }
       String where = page.isReference() ? REFERENCE : GUIDES;
       guides.put(
-          page.topic(), new Guide(page.part(), where + page.topic(), page.description(), "", text));
+          page.topic(), new Guide(page.part(), where + page.topic(), page.description(), text));
     }
     Bundle.ofThisProgram()
         .skills()
@@ -58,32 +58,25 @@ final class Guides {
                 withCommandName.apply(text.replace("`synod ", "`./synod ")));
           }
         });
-    new TreeMap<>(Manual.ALIASES).forEach(this::addAlias);
   }
 
-  private void addAlias(String alias, String target) {
-    String topic = target.replaceFirst("#.*", "");
-    Guide guide = Objects.requireNonNull(guides.get(topic), topic);
-    String where = Manual.FORMER_REFERENCE.contains(alias) ? REFERENCE : GUIDES;
-    guides.put(
-        alias,
-        new Guide(
-            guide.part(),
-            where + alias,
-            "The same as " + topic + ".",
-            guide.summary(),
-            guide.text()));
-  }
-
-  /** Most skills summarize the page of the same name, which has the details. */
+  /** Most skills summarize the page of the same name, which is served instead. */
   private void addSkill(String name, String skill) {
     String body = skill.substring(skill.indexOf("\n# ") + 1);
-    Guide page = guides.get(name);
-    guides.put(
-        name,
-        page == null
-            ? new Guide("Procedures", GUIDES + name, described(skill), "", body)
-            : new Guide(page.part(), page.uri(), described(skill), body + "\n", page.text()));
+    guides.putIfAbsent(name, new Guide("Procedures", GUIDES + name, described(skill), body));
+  }
+
+  /** The resources of merged pages, each with the page that has its text now. */
+  List<AsyncResourceSpecification> aliases() {
+    return Manual.ALIASES.entrySet().stream()
+        .map(each -> alias(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  private AsyncResourceSpecification alias(String name, String target) {
+    Guide guide = Objects.requireNonNull(guides.get(target.replaceFirst("#.*", "")), target);
+    String where = Manual.FORMER_REFERENCE.contains(name) ? REFERENCE : GUIDES;
+    return resource(name, new Guide(guide.part(), where + name, guide.description(), guide.text()));
   }
 
   List<AsyncResourceSpecification> resources() {
@@ -99,9 +92,7 @@ final class Guides {
             .mimeType(MARKDOWN)
             .build();
     TextResourceContents contents =
-        TextResourceContents.builder(guide.uri(), guide.summary() + guide.text())
-            .mimeType(MARKDOWN)
-            .build();
+        TextResourceContents.builder(guide.uri(), guide.text()).mimeType(MARKDOWN).build();
     return new AsyncResourceSpecification(
         resource,
         (exchange, request) -> Mono.just(ReadResourceResult.builder(List.of(contents)).build()));
@@ -118,37 +109,39 @@ final class Guides {
 
   /** Returns the sections of the index and of all guides. */
   List<Section> sections() {
-    List<Section> sections = Section.split(INDEX, "", index(), true);
-    for (Map<String, Guide> part : parts().values()) {
-      part.forEach((topic, guide) -> {
-        // The anchors of a page are targets of links, so those of its summary get a prefix.
-        if (!guide.summary().isEmpty()) {
-          sections.addAll(Section.split(topic, "summary-", guide.summary(), false));
-        }
-        sections.addAll(Section.split(topic, "", guide.text(), guide.uri().startsWith(REFERENCE)));
-      });
-    }
+    List<Section> sections = new ArrayList<>();
+    StringBuilder index = new StringBuilder();
+    parts()
+        .forEach((part, members) -> {
+          index.append("\n## " + part + "\n\n");
+          members.forEach((topic, guide) -> {
+            List<Section> page =
+                Section.split(topic, guide.text(), guide.uri().startsWith(REFERENCE));
+            sections.addAll(page);
+            index.append("- `" + topic + "`: " + guide.description() + headings(page) + "\n");
+          });
+        });
+    sections.add(new Section(INDEX, "topics", List.of("Topics"), index.toString().strip(), true));
     return sections;
   }
 
-  /** The guides of each part of the manual, by topic. Aliases are not advertised. */
+  /** The main headings of a page. Those of a reference only enumerate its entries. */
+  private static String headings(List<Section> page) {
+    List<String> headings =
+        page.stream()
+            .filter(each -> !each.isReference() && each.headings().size() == 2)
+            .map(each -> each.headings().getLast())
+            .distinct()
+            .toList();
+    return headings.isEmpty() ? "" : " Sections: " + String.join("; ", headings);
+  }
+
+  /** The guides of each part of the manual, by topic. */
   private Map<String, Map<String, Guide>> parts() {
     Map<String, Map<String, Guide>> parts = new LinkedHashMap<>();
     guides.forEach((topic, guide) ->
         parts.computeIfAbsent(guide.part(), part -> new LinkedHashMap<>()).put(topic, guide));
-    parts.values().forEach(part -> part.keySet().removeAll(Manual.ALIASES.keySet()));
     return parts;
-  }
-
-  private String index() {
-    StringBuilder index = new StringBuilder("# Topics\n");
-    parts()
-        .forEach((part, members) -> {
-          index.append("\n## " + part + "\n\n");
-          members.forEach(
-              (topic, guide) -> index.append("- `" + topic + "`: " + guide.description() + "\n"));
-        });
-    return index.toString();
   }
 
   /** The description in a skill's front matter. */

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
- * The text between two headings of a guide, or a part of that text if it is too long for an answer.
+ * The text between two headings of a guide, or a part of that text if it is long.
  *
  * @param anchor the anchor of the heading, followed by a number if an earlier section has it too
  * @param headings the title of the page, the enclosing headings, and the section's own
@@ -17,28 +16,18 @@ import java.util.regex.Pattern;
 record Section(
     String topic, String anchor, List<String> headings, String text, boolean isReference) {
 
-  /** Leaves room in an answer for the heading and for the names of further sections. */
-  private static final int MAX_TOKENS = 1_200;
+  /** In characters. Eight matches together are then no longer than a page. */
+  private static final int MAX_LENGTH = 3_500;
 
   private static final String FENCE = "```";
-  private static final Pattern TOKEN =
-      Pattern.compile("[A-Z]?[a-z]{1,6}|[A-Z]{1,2}|\\d{1,2}| (?=\\d)| {2,8}|[^ ]");
-
-  /**
-   * Overestimates the tokens of a text, because the client's tokenizer is not known. Each
-   * punctuation mark counts as a token, and a long word as several.
-   */
-  static long tokens(String text) {
-    return TOKEN.matcher(text).results().count() + text.chars().filter(each -> each > 127).count();
-  }
 
   /** Returns the anchor that GitHub gives a heading. */
   static String anchorOf(String heading) {
     return heading.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
   }
 
-  /** Divides a page, which begins with its title. The prefix is added to each anchor. */
-  static List<Section> split(String topic, String prefix, String page, boolean isReference) {
+  /** Divides a page, which begins with its title. */
+  static List<Section> split(String topic, String page, boolean isReference) {
     List<Section> sections = new ArrayList<>();
     NavigableMap<Integer, String> headings = new TreeMap<>();
     NavigableMap<String, Integer> uses = new TreeMap<>();
@@ -47,7 +36,7 @@ record Section(
       int level = fields[0].indexOf(' ');
       headings.tailMap(level, true).clear();
       headings.put(level, fields[0].substring(level + 1).strip());
-      String anchor = prefix + anchorOf(fields[0].substring(level + 1));
+      String anchor = anchorOf(fields[0].substring(level + 1));
       List<String> blocks =
           splitOutsideCode(section.substring(fields[0].length()).strip(), "(?<=\n\n)").stream()
               .flatMap(block -> splitBlock(block).stream())
@@ -77,7 +66,7 @@ record Section(
    * Divides a long block by lines. Each part repeats the header of a table or the fence of code.
    */
   private static List<String> splitBlock(String block) {
-    if (tokens(block) <= MAX_TOKENS) {
+    if (block.length() <= MAX_LENGTH) {
       return List.of(block);
     }
     List<String> lines = block.stripTrailing().lines().map(line -> line + "\n").toList();
@@ -85,7 +74,7 @@ record Section(
     int header = isCode ? 1 : block.startsWith("|") ? 2 : 0;
     List<String> rows = new ArrayList<>();
     for (String row : lines.subList(header, lines.size() - (isCode ? 1 : 0))) {
-      rows.addAll(tokens(row) < MAX_TOKENS / 2 ? List.of(row) : List.of(row.split("(?<= )")));
+      rows.addAll(row.length() < MAX_LENGTH / 2 ? List.of(row) : List.of(row.split("(?<= )")));
     }
     return pack(rows, String.join("", lines.subList(0, header)), isCode ? FENCE + "\n\n" : "\n");
   }
@@ -94,7 +83,9 @@ record Section(
     List<String> parts = new ArrayList<>(List.of(""));
     for (String piece : pieces) {
       boolean fits =
-          parts.getLast().isEmpty() || tokens(start + parts.getLast() + piece + end) <= MAX_TOKENS;
+          parts.getLast().isEmpty()
+              || start.length() + parts.getLast().length() + piece.length() + end.length()
+                  <= MAX_LENGTH;
       parts.add(fits ? parts.removeLast() + piece : piece);
     }
     return parts.stream().map(part -> start + part + end).toList();

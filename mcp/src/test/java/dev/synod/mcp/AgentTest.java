@@ -12,7 +12,10 @@ import dev.synod.testing.Large;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,8 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The agent's file says what the tools and the designs of today are. */
+/** The agent's file and the skills agree with the tools, the designs and the guides. */
 class AgentTest {
+
+  private static final Pattern CODE = Pattern.compile("(?s)```\\w+\n.*?```");
 
   private String agent = "";
 
@@ -59,6 +64,43 @@ class AgentTest {
     }
   }
 
+  /** Other modules test the code of these guides. The next test checks requirements. */
+  @Test
+  void theCodeOfEverySkillIsCopiedFromAGuide() throws Exception {
+    List<String> tested =
+        new ArrayList<>(code(Files.readString(Path.of("../docs/testing/simulation-spring.md"))));
+    try (Stream<Path> guides = Files.list(Path.of("../docs/libraries"))) {
+      for (Path guide : guides.toList()) {
+        tested.addAll(code(Files.readString(guide)));
+      }
+    }
+
+    Bundle.ofThisProgram()
+        .skills()
+        .forEach((path, skill) ->
+            assertThat(code(skill))
+                .as("%s: copy each block again from its guide", path)
+                .isNotEmpty()
+                .allMatch(tested::contains));
+  }
+
+  private static List<String> code(String markdown) {
+    return CODE.matcher(markdown.replace("\r\n", "\n"))
+        .results()
+        .map(MatchResult::group)
+        .filter(block -> !block.startsWith("```text") && !block.startsWith("```yaml\nsystem:"))
+        .toList();
+  }
+
+  @Test
+  void theManualNamesEverySkill() throws Exception {
+    assertThat(Files.readString(Path.of("../docs/start/assistants.md")))
+        .contains(
+            Bundle.ofThisProgram().skills().keySet().stream()
+                .map(path -> "| `" + Path.of(path).getName(0) + "` |")
+                .toList());
+  }
+
   @ParameterizedTest
   @CsvSource({"retries-and-timeouts, shop", "data-partitioning, helpdesk"})
   @Large
@@ -82,6 +124,7 @@ class AgentTest {
     assertThat(design.handoffs())
         .isNotEmpty()
         .allSatisfy(handoff -> assertThat(agent).contains("| `" + handoff.to() + "` |"));
+    assertThat(agent).contains("| `kafka` |", "| `security` |");
     String example = agent.replaceFirst("(?s).*```yaml\n(.*)```.*", "$1");
     assertThat(example.lines().map(line -> line.replaceFirst("^[- ]*([a-z]+):.*", "$1")))
         .containsExactlyElementsOf(

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code guide} tool and the resources follow the manual, and keep their released names. */
 class GuidesTest {
@@ -29,7 +30,8 @@ class GuidesTest {
   private static final Guides GUIDES = new Guides(text -> text);
   private static final AsyncToolSpecification TOOL = GUIDES.tool();
   private static final List<Section> SECTIONS = GUIDES.sections();
-  private static final Pattern CONTINUATION = Pattern.compile("continues in section `(.+?)`");
+  private static final Pattern CONTINUATION =
+      Pattern.compile("continues in these sections: (\\S+)");
 
   /** Installed agents and skills use these names. Never remove one. */
   static Stream<String> released() {
@@ -62,7 +64,7 @@ class GuidesTest {
     String uri = (topic.equals(name) ? "synod://guides/" : "synod://") + name;
 
     assertThat(guide(topic)).contains("# ");
-    assertThat(GUIDES.resources())
+    assertThat(Stream.concat(GUIDES.resources().stream(), GUIDES.aliases().stream()))
         .filteredOn(each -> each.resource().uri().equals(uri))
         .singleElement()
         .extracting(each ->
@@ -92,9 +94,9 @@ class GuidesTest {
   }
 
   @Test
-  void theIndexDescribesEveryPage() {
-    assertThat(guide("index"))
-        .contains("## Libraries", "`service-review`: ", "`saga`: Sagas. Transactions across")
+  void theIndexDescribesEveryPageWithItsHeadingsInOneAnswer() {
+    assertThat(answer(Map.of("topic", "index")))
+        .contains("## Libraries", "`service-review`: ", "; What to ask; ")
         .contains(new Manual().pages().stream().map(page -> "`" + page.topic() + "`: ").toList());
   }
 
@@ -116,7 +118,7 @@ class GuidesTest {
             .contains("(`" + target + (target.contains("#") ? "`)" : "#")));
     assertThat(GUIDES.resources())
         .extracting(each -> each.resource().uri())
-        .contains("synod://guides/zab");
+        .doesNotContain("synod://guides/zab");
     assertThat(guide("index")).doesNotContain("`zab`");
   }
 
@@ -128,30 +130,48 @@ class GuidesTest {
   }
 
   @Test
-  void aTopicLimitsTheSearchToItsPage() {
-    assertThat(answer(Map.of("question", "timeout", "topic", "saga")).lines())
-        .filteredOn(line -> line.matches("#+ .*`\\)"))
-        .isNotEmpty()
-        .allMatch(line -> line.contains("(`saga#"));
+  void aQuestionGetsEightSections() {
+    assertThat(ids(answer(Map.of("question", "timeout")))).hasSize(8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"saga", "idempotency", "service-review"})
+  void aTopicGetsItsWholePageEvenWithAQuestion(String topic) {
+    String page = answer(Map.of("topic", topic));
+
+    assertThat(ids(page))
+        .isEqualTo(
+            SECTIONS.stream().filter(each -> each.topic().equals(topic)).map(Section::id).toList());
+    assertThat(answer(Map.of("topic", topic, "question", "giraffes"))).isEqualTo(page);
   }
 
   @Test
-  void aSearchOfOnePageShowsItsBestSectionOrNamesAll() {
-    String question = "Is Postgres repeatable read enough to stop double booking?";
-    assertThat(answer(Map.of("topic", "choosing-consistency", "question", question)))
-        .containsIgnoringCase("write skew");
-    assertThat(answer(Map.of("topic", "saga", "question", "giraffes")))
-        .startsWith("No section matches")
-        .contains("saga#waits-and-timers");
+  void aLongPageIsDividedOrSearched() {
+    assertThat(answer(Map.of("topic", "engines"))).containsPattern(CONTINUATION);
+    assertThat(ids(answer(Map.of("topic", "requirements", "question", "region"))))
+        .hasSize(8)
+        .allMatch(id -> id.startsWith("requirements#"));
+  }
+
+  @Test
+  void aSectionIsNamedByItsAnchorOrItsHeading() {
+    assertThat(answer(Map.of("topic", "assistants", "section", "What to ask")))
+        .startsWith("## What to ask")
+        .isEqualTo(answer(Map.of("section", "assistants#what-to-ask")));
+  }
+
+  @Test
+  void aFormerSectionLeadsToItsPage() {
+    assertThat(answer(Map.of("section", "idempotency#summary-common-mistakes")))
+        .startsWith("The page has no such section")
+        .endsWith(answer(Map.of("topic", "idempotency")));
   }
 
   @Test
   void whatIsNotInTheManualIsReported() {
-    assertThat(answer(Map.of("question", "How do I center a div in CSS?")))
-        .startsWith("No section matches");
+    assertThat(answer(Map.of("question", "giraffes"))).startsWith("No section matches");
     assertThat(answer(Map.of("question", "Liquibase for giraffes")))
         .startsWith("The best match lacks");
-    assertThat(answer(Map.of("section", "saga#signaling"))).startsWith("The page has no such");
     assertThat(call(Map.of()).isError()).isTrue();
     assertThat(call(Map.of("topic", "x-".repeat(5_000))).isError()).isTrue();
     assertThat(text(call(Map.of("topic", "sage")))).contains("did you mean \"saga\"");
@@ -172,10 +192,10 @@ class GuidesTest {
     String header = "| Key | Value |\n|---|---|\n";
     String row = "| key | value |\n";
 
-    assertThat(Section.split("t", "", "# T\n\n" + header + row.repeat(500), false))
+    assertThat(Section.split("t", "# T\n\n" + header + row.repeat(500), false))
         .hasSizeGreaterThan(1)
         .allSatisfy(part -> assertThat(part.text()).startsWith(header + row));
-    assertThat(Section.split("t", "", "# T\n\n```sh\n" + "# note\n\n".repeat(500) + "```\n", false))
+    assertThat(Section.split("t", "# T\n\n```sh\n" + "# note\n\n".repeat(500) + "```\n", false))
         .hasSizeGreaterThan(1)
         .allSatisfy(part -> assertThat(part.text()).startsWith("```sh\n").endsWith("\n```"));
   }
@@ -224,6 +244,14 @@ class GuidesTest {
     }
   }
 
+  private static List<String> ids(String answer) {
+    return Pattern.compile("(?m)^#+ .* \\(`(.+)`\\)$")
+        .matcher(answer)
+        .results()
+        .map(each -> each.group(1))
+        .toList();
+  }
+
   /** Reads a topic to its end. */
   private static String guide(String topic) {
     String text = answer(Map.of("topic", topic));
@@ -237,11 +265,13 @@ class GuidesTest {
     return text(result);
   }
 
-  /** Every call also checks the length of the answer. */
+  /** Every call also checks the length of the answer, with room for the names of sections. */
   private static CallToolResult call(Map<String, Object> arguments) {
     CallToolResult result =
         TOOL.callHandler().apply(null, new CallToolRequest("guide", arguments, Map.of())).block();
-    assertThat(Section.tokens(text(result))).as("%s", arguments).isLessThanOrEqualTo(1_500);
+    assertThat(text(result).length())
+        .as("%s", arguments)
+        .isLessThan(GuideTool.MAX_PAGE_LENGTH + 5_000);
     return result;
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.cli.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.cli.InProcessRunner;
 import dev.synod.cli.database.Connections;
@@ -21,6 +22,7 @@ import io.modelcontextprotocol.modern.client.McpSyncClient;
 import io.modelcontextprotocol.modern.client.transport.HttpClientMcpTransport;
 import io.modelcontextprotocol.modern.client.transport.McpClientTransport;
 import io.modelcontextprotocol.modern.client.transport.StdioMcpClientTransport;
+import io.modelcontextprotocol.spec.McpSchema.ReadResourceRequest;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
@@ -152,6 +154,15 @@ class StatelessClientTest {
       assertThat(json(client.tools().list().tools())).isEqualTo(json(session.listTools().tools()));
       assertThat(json(client.resources().list().resources()))
           .containsExactlyInAnyOrderElementsOf(json(session.listResources().resources()));
+      String alias = "synod://guides/zab";
+      assertThat(client.resources().list().resources()).noneMatch(each -> each.uri().equals(alias));
+      assertThat(json(client.resource(alias).read().contents()))
+          .hasSize(1)
+          .isEqualTo(
+              json(session.readResource(ReadResourceRequest.builder(alias).build()).contents()));
+      assertThatThrownBy(
+              () -> session.readResource(ReadResourceRequest.builder(alias + "x").build()))
+          .hasMessageContaining("not found");
       assertThat(json(client.prompts().list().prompts()))
           .containsExactlyInAnyOrderElementsOf(json(session.listPrompts().prompts()));
     }

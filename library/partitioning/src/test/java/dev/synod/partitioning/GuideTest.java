@@ -14,9 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    List<GuideCode> blocks =
-        GuideCode.of(
-            "docs/libraries/data-partitioning.md", "assistants/skills/data-partitioning/SKILL.md");
+    List<GuideCode> blocks = GuideCode.of("docs/libraries/data-partitioning.md");
     assertThat(blocks).hasSizeGreaterThan(5);
     return blocks;
   }

@@ -6,11 +6,15 @@ import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator.ValidationResponse;
 import io.modelcontextprotocol.server.McpAsyncServer;
 import io.modelcontextprotocol.server.McpServer;
+import io.modelcontextprotocol.server.McpServerFeatures.AsyncResourceTemplateSpecification;
+import io.modelcontextprotocol.spec.McpError;
 import io.modelcontextprotocol.spec.McpSchema.Implementation;
+import io.modelcontextprotocol.spec.McpSchema.ResourceTemplate;
 import io.modelcontextprotocol.spec.McpSchema.ServerCapabilities;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Offers features to MCP clients of every supported revision, over stdio or HTTP. */
@@ -85,7 +89,21 @@ public final class ProtocolServer {
         .jsonSchemaValidator(NO_VALIDATION)
         .tools(features.tools())
         .resources(features.resources())
+        .resourceTemplates(anyResource())
         .prompts(features.prompts())
         .build();
+  }
+
+  /** The SDK lists every resource that it is given, so aliases are read through a template. */
+  private AsyncResourceTemplateSpecification anyResource() {
+    return new AsyncResourceTemplateSpecification(
+        ResourceTemplate.builder("synod://{part}/{topic}", "page")
+            .description("A page of the manual. The part is guides or reference.")
+            .build(),
+        (exchange, request) ->
+            features
+                .resource(request.uri())
+                .map(each -> each.readHandler().apply(exchange, request))
+                .orElseGet(() -> Mono.error(McpError.RESOURCE_NOT_FOUND.apply(request.uri()))));
   }
 }

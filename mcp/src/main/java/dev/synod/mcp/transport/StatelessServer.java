@@ -137,7 +137,7 @@ final class StatelessServer {
 
     @Override
     public Mono<McpAsyncResource> find(McpRequestContext context, String uri) {
-      return first(features.resources(), each -> each.resource().uri().equals(uri))
+      return Mono.justOrEmpty(features.resource(uri))
           .map(resource -> McpAsyncResource.of(handler(resource)));
     }
 

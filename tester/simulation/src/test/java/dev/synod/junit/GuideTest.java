@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of(
-        "docs/protocols/consistency-models.md", "assistants/skills/consistency-models/SKILL.md");
+    return GuideCode.of("docs/protocols/consistency-models.md");
   }
 
   @ParameterizedTest(name = "{0}")

@@ -14,9 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of(
-        "docs/libraries/retries-and-timeouts.md",
-        "assistants/skills/retries-and-timeouts/SKILL.md");
+    return GuideCode.of("docs/libraries/retries-and-timeouts.md");
   }
 
   @ParameterizedTest

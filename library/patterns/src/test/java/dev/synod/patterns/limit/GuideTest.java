@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuideTest {
 
   static List<GuideCode> blocks() throws IOException {
-    return GuideCode.of(
-        "docs/libraries/backpressure.md", "assistants/skills/backpressure/SKILL.md");
+    return GuideCode.of("docs/libraries/backpressure.md");
   }
 
   @ParameterizedTest

@@ -18,8 +18,7 @@ class GuideTest {
     List<GuideCode> blocks =
         new ArrayList<>(
             GuideCode.of("docs/libraries/stores.md", "docs/libraries/distributed-lock.md"));
-    blocks.addAll(
-        GuideCode.of("docs/libraries/idempotency.md", "assistants/skills/idempotency/SKILL.md"));
+    blocks.addAll(GuideCode.of("docs/libraries/idempotency.md"));
     blocks.addAll(GuideCode.of("docs/libraries/tasks.md"));
     assertThat(blocks).hasSizeGreaterThan(4);
     return blocks;

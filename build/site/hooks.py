@@ -21,6 +21,7 @@ UNSEARCHED = "---\nsearch: {exclude: true}\nhide: [toc]\n---\n"
 INDEX_ROW = re.compile(r"\| \[(.+?)\]\((.+?)\) \|")
 LINK = re.compile(r"\]\((?![a-z]+:)([^)#\s]+)(#[^)]*)?\)")
 FENCED = re.compile(r"(?ms)(^ *```.*?^ *```$)")
+ALERT = re.compile(r"(?m)^> \[!([A-Z]+)\]\n((?:>.*\n?)+)")
 LIST_ITEM = re.compile(r"( *)(?:[-*]|\d+\.) +")
 
 log = logging.getLogger("mkdocs.hooks")
@@ -107,15 +108,20 @@ def link(path, target, pending):
 
 
 def adapt(path, markdown, pending):
-    """Rewrites links and the indentation of lists."""
+    """Rewrites links, callouts and the indentation of lists."""
 
     def relink(found):
         target = posixpath.normpath(posixpath.join(posixpath.dirname(path), found[1]))
         return f"]({link(path, target, pending)}{found[2] or ''})"
 
     parts = FENCED.split(indent_lists(markdown))
-    parts[0::2] = [LINK.sub(relink, prose) for prose in parts[0::2]]
+    parts[0::2] = [ALERT.sub(admonition, LINK.sub(relink, prose)) for prose in parts[0::2]]
     return "".join(parts)
+
+
+def admonition(alert):
+    """GitHub's callout is a quotation that begins with its kind, such as [!WARNING]."""
+    return f"!!! {alert[1].lower()}\n" + re.sub(r"(?m)^> ?", "    ", alert[2])
 
 
 def indent_lists(markdown):

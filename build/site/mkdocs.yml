@@ -33,6 +33,7 @@ extra_css: [search.css]
 extra_javascript: [search.js]
 
 markdown_extensions:
+  - admonition
   - tables
   - toc:
       permalink: true

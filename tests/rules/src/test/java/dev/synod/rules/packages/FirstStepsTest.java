@@ -51,7 +51,7 @@ class FirstStepsTest {
       List<Step> readme = follow(PAGES.getLast(), user);
 
       softly.assertAll();
-      assertThat(readme).contains(new Step(HUNT, 1));
+      assertThat(readme.getLast().command()).startsWith(HUNT + " --recheck");
       assertThat(tutorial).containsSubsequence(readme.subList(3, readme.size()));
       assertThat(user.directory().resolve("out/report.html")).isNotEmptyFile();
       assertThat(user.directory().resolve("lib/classes.jsa")).isNotEmptyFile();

@@ -28,7 +28,7 @@ final class Recoveries implements SmartLifecycle {
       throw new StartRefusedException(
           "The application defines sagas, but its store does not support the scans that saga"
               + " recovery requires.",
-          "Use a SQL database, Redis, etcd, MongoDB or DynamoDB as the store.",
+          "Use a SQL database, Redis, MongoDB or DynamoDB as the store.",
           noScan);
     }
   }

@@ -152,13 +152,7 @@ final class Conditions {
       return Recheck.failure("There is still a " + Wording.key(alarm.certainty()) + where + ".");
     }
     boolean known = has(earlier, alarm) && !showedFault(trial);
-    // An ID has no symptom, so an earlier acceptance covers only what the team has seen.
-    boolean accepted =
-        fault.accepted()
-            && (has(earlier, alarm)
-                || before.faults().stream()
-                    .noneMatch(each -> each.accepted() && each.names().contains(fault.name())));
-    if (accepted || (known && (!finding || evidence.isEmpty()))) {
+    if (isAccepted(fault, has(earlier, alarm)) || (known && (!finding || evidence.isEmpty()))) {
       return Recheck.limit(
           "the "
               + (fault.accepted() ? "accepted " : "earlier ")
@@ -222,6 +216,14 @@ final class Conditions {
                 + ". If its callers handle that, accept the note in "
                 + Acceptances.FILE
                 + ".");
+  }
+
+  /** An ID has no symptom, so an earlier acceptance covers only what the team has seen. */
+  private boolean isAccepted(ConfirmedFault fault, boolean seen) {
+    return fault.accepted()
+        && (seen
+            || before.faults().stream()
+                .noneMatch(each -> each.accepted() && each.names().contains(fault.name())));
   }
 
   private boolean isJob(List<String> operations) {

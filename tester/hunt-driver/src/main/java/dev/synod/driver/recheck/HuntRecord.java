@@ -113,7 +113,7 @@ public record HuntRecord(
         .min(Comparator.comparingInt(each -> each.names().indexOf(id)))
         .orElseThrow(() ->
             new UnusableProjectException(
-                "--recheck: the latest hunt has not found \"%s\". %sEach hunt replaces the record.%s"
+                "--recheck: the latest hunt has no \"%s\". %sEach hunt replaces its record.%s"
                     .formatted(
                         id,
                         faults.isEmpty()

@@ -3,6 +3,7 @@ package dev.synod.driver.repair;
 import com.sun.source.tree.VariableTree;
 import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -100,13 +101,10 @@ enum ConflictHandler {
     }
     String name = handler.tree().getParameters().getFirst().getName().toString();
     String rest =
-        handler
-            .tree()
-            .getBody()
-            .toString()
-            .replace(name + ".getMessage()", "")
-            .replaceAll("HttpStatus\\.\\w+|\"[a-z]+\",", "");
-    return handler.tree().toString().contains("HttpStatus.")
+        toConflict(handler.tree().getBody().toString(), handler, "")
+            .replace(name + ".getClass()", "")
+            .replaceAll("HttpStatus\\.CONFLICT|\"CONFLICT\"|\"[a-z]+\",", "");
+    return toConflict(handler.tree().toString(), handler, "").contains("HttpStatus.CONFLICT")
         && !Pattern.compile(
                 "\"|\\b(\\d+|[A-Z_]{3,}|badRequest|notFound|" + Pattern.quote(name) + ")\\b")
             .matcher(rest)
@@ -119,20 +117,43 @@ enum ConflictHandler {
         Node.of(model).at(model.annotations().find("ExceptionHandler").orElseThrow().tree());
     Node type = annotation.at(parameter.getType());
     String name = draft.use(model.owner(), exception());
-    return draft
-        .copyOf(
-            Node.of(model),
+    List<Draft.Edit> edits =
+        new ArrayList<>(
             List.of(
                 new Draft.Edit(
                     annotation.start(), annotation.end(), "@ExceptionHandler(" + name + ".class)"),
                 draft.rename(model, "handle" + failure),
-                new Draft.Edit(type.start(), type.end(), name)))
-        .replaceAll("HttpStatus\\.[A-Z_]+", "HttpStatus.CONFLICT")
-        .replace(parameter.getName() + ".getMessage()", '"' + message + '"');
+                new Draft.Edit(type.start(), type.end(), name)));
+    model.tree().getModifiers().getAnnotations().stream()
+        .filter(each ->
+            !each.getAnnotationType()
+                .toString()
+                .matches(".*(ExceptionHandler|ResponseStatus|ResponseBody)"))
+        .forEach(each -> edits.add(draft.remove(type.at(each))));
+    return toConflict(draft.copyOf(Node.of(model), edits), model, '"' + message + '"')
+        .replace("HttpStatus.CONFLICT", draft.use(model.owner(), STATUS) + ".CONFLICT");
+  }
+
+  /** Replaces the status, its name and the message in the code of a handler. */
+  private static String toConflict(String code, Method handler, String message) {
+    String exception = handler.tree().getParameters().getFirst().getName().toString();
+    String status =
+        Pattern.compile("HttpStatus\\.([A-Z_]+)")
+            .matcher(code)
+            .results()
+            .map(each -> each.group(1))
+            .findFirst()
+            .orElse("CONFLICT");
+    return code.replace('"' + status + '"', "\"CONFLICT\"")
+        .replaceAll(
+            "HttpStatus\\.[A-Z_]+|\\b" + Pattern.quote(exception) + "\\.get(Http)?Status\\(\\)",
+            "HttpStatus.CONFLICT")
+        .replace(exception + ".getMessage()", message);
   }
 
   private String method(UnaryOperator<String> use) {
-    return "@%s(%s.class)\npublic %s handle%s() {\n\freturn %3$s.forStatusAndDetail(\n\f\f\f%5$s.CONFLICT, \"%6$s\");\n}"
+    return ("@%s(%s.class)\npublic %s handle%s() {\n"
+            + "\freturn %3$s.forStatusAndDetail(\n\f\f\f%5$s.CONFLICT, \"%6$s\");\n}")
         .formatted(
             use.apply(WEB + "ExceptionHandler"),
             use.apply(exception()),

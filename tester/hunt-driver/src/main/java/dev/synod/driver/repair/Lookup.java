@@ -62,7 +62,8 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
                                 && !each.name().matches("(save|delete).*"))))
             .orElseThrow(() ->
                 new Declined(
-                    "%s reads %s through an association, or otherwise without a query of Spring Data JPA or JdbcTemplate"
+                    ("%s reads %s with a library other than Spring Data JPA,"
+                            + " JdbcTemplate and JdbcClient, or through an association")
                         .formatted(frames.getLast().method().title(), write.table())));
     List<CallSite> calls = new ArrayList<>(List.of(query));
     int getters = 0;

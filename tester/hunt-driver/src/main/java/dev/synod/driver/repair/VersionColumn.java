@@ -97,7 +97,9 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
   private void requireOnlyManagedUpdates(ProjectSource source) {
     Declined.when(
         mayBeSavedAsCopy(source),
-        "the code assigns the ID of " + entity.name() + ", and such a copy would lack a version");
+        "the code assigns the ID of "
+            + entity.name()
+            + " or takes it from a request, and such a copy would lack a version");
     Declined.when(
         source.mentions(
             ".*/src/main/.*\\.(java|kt|xml)",

@@ -217,12 +217,14 @@ class RepairPlannerTest {
         @RestControllerAdvice
         class Errors {
           @ExceptionHandler(MissingException.class)
-          Reply missing(MissingException e) { return new Reply(HttpStatus.GONE, e.getMessage()); }
+          @Documented("410")
+          Reply gone(MissingException e) { return new Reply(e.getStatus(), e.getMessage()); }
         }
         """);
 
     assertThat(repaired(OPEN, Write.Kind.INSERT))
-        .contains("new Reply(HttpStatus.CONFLICT, \"The request");
+        .contains("new Reply(HttpStatus.CONFLICT, \"The request")
+        .containsOnlyOnce("410");
   }
 
   @ParameterizedTest

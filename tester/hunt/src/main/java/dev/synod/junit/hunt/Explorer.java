@@ -75,6 +75,7 @@ final class Explorer {
       migrations =
           MigratedSchema.read(
               context,
+              campaign.isLaunched(),
               result ->
                   campaign.addOnce(
                       new Entry.Migrated(

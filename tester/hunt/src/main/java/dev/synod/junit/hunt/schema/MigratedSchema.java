@@ -57,11 +57,17 @@ public final class MigratedSchema {
    * @param report receives the result, if there are such migrations
    */
   public static MigratedSchema read(ApplicationContext context, Consumer<Entry.Migrated> report) {
+    return read(context, false, report);
+  }
+
+  /** Does the same, also on a server that the hunt has started for itself. */
+  public static MigratedSchema read(
+      ApplicationContext context, boolean ownServer, Consumer<Entry.Migrated> report) {
     SimulatedApplication application = SimulatedApplication.of(context);
     MigratedSchema result = new MigratedSchema(application.database());
     if (application.obstacle().isEmpty() && application.schema().unusedMigrations()) {
       try {
-        result.compare(context, application.schema());
+        result.compare(context, application.schema(), ownServer);
       } catch (Exception | LinkageError failure) {
         result.fail(ScratchDatabase.NO_MIGRATION, failure);
       }
@@ -74,14 +80,15 @@ public final class MigratedSchema {
     return result;
   }
 
-  private void compare(ApplicationContext context, Schema schema) throws Exception {
+  private void compare(ApplicationContext context, Schema schema, boolean ownServer)
+      throws Exception {
     List<Constraint> present;
     try (Connection connection = database.connect()) {
       Tables ofTests = new Tables(connection);
       tables.putAll(ofTests.byName());
       present = ofTests.constraints(tables);
     }
-    if (!schema.engine().equals("H2") && !database.isOnTemporaryServer()) {
+    if (!schema.engine().equals("H2") && !ownServer && !database.isOnTemporaryServer()) {
       throw new SQLException("they could change a server that outlasts the tests");
     }
     String engine = schema.otherEngines().stream().findFirst().orElse(schema.engine());

@@ -34,6 +34,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Hunts in applications that use the starter, each in a JVM with the agent. */
 @Large
 @Integration
+@Tag("soak")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class HuntTest {
 
@@ -64,7 +65,6 @@ class HuntTest {
   }
 
   @Test
-  @Tag("soak")
   void onlyTheWrongUsesOfTheStarterAreReported() throws Exception {
     // Among the test classes, the application would count as test code.
     for (Class<?> type : Depot.class.getNestMembers()) {

@@ -103,7 +103,10 @@ public final class ToolClient implements AutoCloseable {
     assertThat(text(result) + result.structuredContent() + progress)
         .doesNotContain(SECRET, "Internal error")
         .doesNotContainPattern("://[^/\\s]*@");
-    assertThat(text(result)).hasSizeLessThan(ResultPages.MAX_LENGTH + 500);
+    // The tests of the guide cover the limit of its pages.
+    if (!tool.equals("guide")) {
+      assertThat(text(result)).hasSizeLessThan(ResultPages.MAX_LENGTH + 500);
+    }
     return result;
   }
 

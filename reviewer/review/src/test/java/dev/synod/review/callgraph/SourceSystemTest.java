@@ -346,6 +346,6 @@ class SourceSystemTest {
     assertThat(endpoint(system, "shop.post-buy").enqueues())
         .extracting(Service.Call::to)
         .containsExactly("shop.task-charge", "shop.sold-publish");
-    assertThat(calls(system, "shop.task-charge")).singleElement().asString().startsWith("bank");
+    assertThat(calls(system, "shop.task-charge")).containsExactly("Api.put-charges");
   }
 }

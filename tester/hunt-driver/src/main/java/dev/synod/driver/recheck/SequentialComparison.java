@@ -36,6 +36,7 @@ final class SequentialComparison {
   /** The set-up of two hunts takes different times, and the rows have its timestamps. */
   private static final Duration TOLERANCE = Duration.ofHours(1);
 
+  private static final int CONFLICT = 409;
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?![T ]\\d)");
 
   private final Exclusions ignored;
@@ -98,7 +99,7 @@ final class SequentialComparison {
   private Recheck compareWithEach(Entry.Sequential old, List<Entry.Sequential> later) {
     List<List<Difference>> all = new ArrayList<>();
     for (Entry.Sequential each : later) {
-      all.add(differences(old.samples(), each.samples().getFirst()));
+      all.add(differences(old.samples(), withoutHandledErrors(each.samples().getFirst(), old)));
       if (all.getLast().isEmpty()) {
         return Recheck.EMPTY;
       }
@@ -126,6 +127,22 @@ final class SequentialComparison {
                 + text
                 + ". If that is intended, pass table.column, response.field or effect.field to"
                 + " --ignore.");
+  }
+
+  /**
+   * The handler of a conflict also gives status 409 to calls that ended in a server error before.
+   */
+  private Outcome withoutHandledErrors(Outcome now, Entry.Sequential earlier) {
+    Map<String, Reply> old = earlier.samples().getFirst().replies();
+    Map<String, Reply> replies = new LinkedHashMap<>(now.replies());
+    if (replies
+        .entrySet()
+        .removeIf(each ->
+            each.getValue().status() == CONFLICT
+                && old.getOrDefault(each.getKey(), each.getValue()).failed())) {
+      added.add("status 409 for a server error in " + String.join(" with ", earlier.calls()));
+    }
+    return new Outcome(now.before(), now.after(), replies, now.effects());
   }
 
   private static boolean isUndecided(List<Difference> differences) {

@@ -62,8 +62,8 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
                                 && !each.name().matches("(save|delete).*"))))
             .orElseThrow(() ->
                 new Declined(
-                    ("%s reads %s with a library other than Spring Data JPA,"
-                            + " JdbcTemplate and JdbcClient, or through an association")
+                    ("%s reads %s through an association, a delete method, or a library"
+                            + " other than Spring Data JPA, JdbcTemplate and JdbcClient")
                         .formatted(frames.getLast().method().title(), write.table())));
     List<CallSite> calls = new ArrayList<>(List.of(query));
     int getters = 0;
@@ -201,6 +201,6 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
   }
 
   String cost() {
-    return "Requests that change the same row of " + table + "  now wait for each other's commit.";
+    return "Requests that change the same row of " + table + " now wait for each other's commit.";
   }
 }

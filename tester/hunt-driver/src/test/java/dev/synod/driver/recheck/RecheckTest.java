@@ -17,6 +17,7 @@ import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.hunt.result.TestResults;
 import dev.synod.junit.hunt.result.Trial;
+import dev.synod.junit.outcome.Exclusions;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Rows;
@@ -50,7 +51,8 @@ class RecheckTest {
   @TempDir private Path project;
 
   /** Returns a deposit of 10 on a day, whose response has the date. */
-  private static Entry deposit(int day, int balance, int status, String... furtherColumns) {
+  private static Entry.Sequential deposit(
+      int day, int balance, int status, String... furtherColumns) {
     Instant start = Instant.parse("2030-01-01T12:00:00Z").plus(Duration.ofDays(day));
     List<Rows.Column> columns =
         Stream.concat(Stream.of("balance"), Stream.of(furtherColumns))
@@ -113,6 +115,25 @@ class RecheckTest {
   void aVersionColumnAndALaterDayAreNoDifference() throws IOException {
     assertThat(recheck(PASSED, tried(TWICE), deposit(9, 100, 200, "version")))
         .isEqualTo("FIXED []");
+  }
+
+  @Test
+  @Large
+  void onlyAServerErrorMayBecomeAConflict() {
+    List<Entry.Sequential> now = List.of(deposit(0, 100, 409));
+
+    assertThat(
+            new SequentialComparison(Exclusions.NONE, false)
+                .compare(List.of(deposit(0, 100, 500)), now)
+                .verified()
+                .toString())
+        .contains("status 409 for a server error");
+    assertThat(
+            new SequentialComparison(Exclusions.NONE, false)
+                .compare(List.of(deposit(0, 100, 400)), now)
+                .failures()
+                .toString())
+        .contains("but was status 400");
   }
 
   @Test

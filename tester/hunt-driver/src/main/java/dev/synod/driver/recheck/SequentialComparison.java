@@ -86,7 +86,7 @@ final class SequentialComparison {
                         added.isEmpty() ? "" : ", apart from the new " + String.join(", ", added)))
             .and(
                 Recheck.limit(
-                    "the text of error responses, and times that differ by less than "
+                    "secrets, the text of error responses, and times that differ by less than "
                         + Formatting.count(tolerance.toHours(), "hour")));
     if (mayChangeKeys) {
       all = all.and(Recheck.limit("whether the keys of messages and remote calls are as before"));

@@ -7,6 +7,7 @@ import dev.synod.junit.hunt.plan.Step;
 import dev.synod.junit.hunt.result.Entry;
 import dev.synod.junit.outcome.Documents;
 import dev.synod.junit.outcome.Effect;
+import dev.synod.junit.outcome.KeyRows;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Rows;
@@ -156,6 +157,15 @@ final class SequentialOutcomes {
   }
 
   private Value mask(String name, Value value) {
+    if (Secrets.isSecret(name)
+        && (value instanceof Value.Decimal || value instanceof Value.Fields)) {
+      return new Value.Text(hash(value.toString()));
+    }
+    if (value instanceof Value.Text key
+        && key.value().matches("[\\w.-]+:[^\\s/].*")
+        && KeyRows.isSecret(key.value())) {
+      return new Value.Text(hash(key.value()));
+    }
     if (value instanceof Value.Fields object) {
       Map<String, Value> fields = new TreeMap<>(object.values());
       fields.replaceAll(this::mask);
@@ -168,8 +178,10 @@ final class SequentialOutcomes {
   }
 
   private String mask(String name, String text) {
-    return Secrets.isSecret(name)
-        ? UUID.nameUUIDFromBytes((SALT + text).getBytes(StandardCharsets.UTF_8)).toString()
-        : redaction.text(text);
+    return Secrets.isSecret(name) ? hash(text) : redaction.text(text);
+  }
+
+  private static String hash(String secret) {
+    return UUID.nameUUIDFromBytes((SALT + secret).getBytes(StandardCharsets.UTF_8)).toString();
   }
 }

@@ -165,7 +165,7 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
   }
 
   /** Two requests that store one value, such as a sold seat, leave no difference in that table. */
-  private boolean overwritesTable(Sighting seen) {
+  boolean overwritesTable(Sighting seen) {
     List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
     return fault == FaultKind.LOST_UPDATE
         && seen.alarm().steps().stream()

@@ -104,7 +104,8 @@ record Verification(
           confirmed.stream()
               .filter(each -> each.findings.contains(finding.id()))
               .flatMap(each -> each.suspicion.occurrences().stream())
-              .filter(each -> shows(finding, each, report, false))
+              .filter(
+                  each -> shows(finding, each, report, false) && fitsExample(finding, each, report))
               .toList();
       // Without a line, only a single candidate is known to be the same fault.
       linked.add(
@@ -116,6 +117,31 @@ record Verification(
               .orElse(finding));
     }
     return linked;
+  }
+
+  /**
+   * A finding may combine several lost updates, and its ID must name the one whose trace it shows.
+   */
+  private static boolean fitsExample(Cause finding, Occurrence suspected, Report report) {
+    Sighting example = finding.example();
+    if (suspected.fault() != FaultKind.LOST_UPDATE || !example.isLostUpdate()) {
+      return true;
+    }
+    String method = suspected.method().replaceFirst("#.*", "");
+    boolean inMethod =
+        finding
+            .place()
+            .map(Sighting::method)
+            .filter(each -> each.replace('$', '.').endsWith(method))
+            .isPresent();
+    boolean namesTable =
+        example.alarm().steps().stream()
+            .anyMatch(each -> each.marked() && !each.updates().isEmpty());
+    return suspected.callers().stream()
+        .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
+        .filter(each -> inMethod || (!example.isPair() && each.explains(example)))
+        .anyMatch(
+            each -> !namesTable || each.overwritesTable(example) || each.hasLine(example.alarm()));
   }
 
   private static boolean shows(Cause finding, Occurrence suspected, Report report, boolean byLine) {

@@ -308,6 +308,17 @@ class ReportTest {
   }
 
   @Test
+  @Large
+  void aFindingTakesNoIdFromAnotherOperationThatItsTrialsInclude() throws Exception {
+    addWithdrawal(Entries.lostUpdate(at("store", 40)));
+    add(tried(race("A.pay", "A.pay"), Entries.lostUpdate(at("store", 40))));
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "WalletEntity");
+
+    assertThat(json().at("/suspicions/0/status").asString()).isEqualTo("confirmed");
+    assertThat(json().at("/findings/0/fault").asString()).isEqualTo("hunt:A.pay:race");
+  }
+
+  @Test
   void aTableThatFitsTwoSuspicionsConfirmsNeither() throws Exception {
     add(tried(trial(Trial.Kind.CRASH, 1, WITHDRAW), Entries.rows("wallet", null)));
     suspect(FaultKind.DUAL_WRITE, WITHDRAW, "Wallet");

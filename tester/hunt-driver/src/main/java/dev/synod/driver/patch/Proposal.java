@@ -34,6 +34,10 @@ record Proposal(ConfirmedFault fault, Set<SourceRepair> repairs, Set<String> ope
       RepairPlanner planner,
       RepairPlanner.Strategy strategy,
       Consumer<String> reasons) {
+    if (strategy == RepairPlanner.Strategy.VERSION && fault.isDeadlock()) {
+      reasons.accept("a version would only turn the deadlock into status 409");
+      return Optional.empty();
+    }
     Set<SourceRepair> repairs = new LinkedHashSet<>();
     Set<String> operations = new TreeSet<>();
     Focus focus = new Focus(fault.operations());
@@ -64,10 +68,15 @@ record Proposal(ConfirmedFault fault, Set<SourceRepair> repairs, Set<String> ope
         operations.addAll(tried.trial().operations());
       }
     }
-    hunt.all(Entry.Wrote.class).stream()
-        .filter(each -> !Collections.disjoint(each.tables(), RepairPlanner.changedTables(repairs)))
-        .forEach(each -> operations.add(each.operation()));
+    operations.addAll(writersOf(RepairPlanner.changedTables(repairs), hunt));
     return Optional.of(new Proposal(fault, repairs, operations));
+  }
+
+  private static List<String> writersOf(List<String> tables, HuntRecord hunt) {
+    return hunt.all(Entry.Wrote.class).stream()
+        .filter(each -> !Collections.disjoint(each.tables(), tables))
+        .map(Entry.Wrote::operation)
+        .toList();
   }
 
   Recheck verify(HuntRecord hunt, Recheck.Run run) {

@@ -45,6 +45,10 @@ public record ConfirmedFault(
         .toList();
   }
 
+  public boolean isDeadlock() {
+    return evidence.getFirst().alarms().getFirst().symptom() == Alarm.Symptom.DEADLOCK;
+  }
+
   public String name() {
     return names.getFirst();
   }

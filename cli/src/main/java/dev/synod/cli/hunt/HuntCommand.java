@@ -134,8 +134,7 @@ public final class HuntCommand implements Callable<Integer>, Completable {
     Report found = report.of(hunted.result());
     HuntRecord record = HuntRecord.of(run, found, hunted.tests());
     if (!hunted.result().isAborted() || !record.faults().isEmpty()) {
-      Files.deleteIfExists(file.resolveSibling(PatchRun.FILE));
-      record.write(file, Version.TEXT);
+      save(record, file);
     }
     return report.print(
         terminal,
@@ -143,6 +142,21 @@ public final class HuntCommand implements Callable<Integer>, Completable {
         patch
             ? Optional.of(new PatchRun(runner, report, target, record, hunted.result()).run())
             : Optional.empty());
+  }
+
+  /** A record that cannot be written must not cost the user the report. */
+  private void save(HuntRecord record, Path file) {
+    try {
+      Files.deleteIfExists(file);
+      Files.deleteIfExists(file.resolveSibling(PatchRun.FILE));
+      record.write(file, Version.TEXT);
+    } catch (IOException failure) {
+      terminal.error(
+          "This hunt cannot be rechecked, because "
+              + file
+              + " was not written: "
+              + ErrorMessage.reason(failure));
+    }
   }
 
   private int recheck(String id, HuntOptions.Target target, Duration limit, HuntRecord record)

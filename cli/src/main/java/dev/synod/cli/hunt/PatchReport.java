@@ -37,19 +37,12 @@ record PatchReport(PatchSearch.Result result, Path file, Path base, HuntOptions.
                         HuntDocument.list(
                             "No patch for " + id,
                             reasons.stream().map(PatchReport::sentence).toList())),
-                    Block.onlyPrinted("  - ", "Follow its fix, and then run:"),
+                    Block.onlyPrinted("  - ", "After a repair by hand, run:"),
                     new Block.Command("    ", recheckCommand(id)))));
     if (!result.fixed().isEmpty()) {
       sections(details ? result.checks().notChecked() : Recheck.ofUnreached(hunt).stream().toList())
           .forEach((heading, texts) -> content.addAll(HuntDocument.list(heading, texts)));
-      result
-          .draft()
-          .preparations()
-          .forEach((sql, instruction) ->
-              content.add(
-                  Markup.all(
-                      Block.onlyPrinted("Before you deploy: " + instruction + ":"),
-                      new Block.Command("  ", sql))));
+      content.addAll(beforeDeployment());
       content.add(
           Markup.all(
               Block.onlyPrinted(
@@ -58,6 +51,22 @@ record PatchReport(PatchSearch.Result result, Path file, Path base, HuntOptions.
               new Block.Command("  ", applyCommand())));
     }
     return content;
+  }
+
+  private List<Markup> beforeDeployment() {
+    Map<String, List<Markup>> steps = new LinkedHashMap<>();
+    result
+        .draft()
+        .preparations()
+        .forEach((sql, instruction) ->
+            steps
+                .computeIfAbsent(
+                    instruction,
+                    any ->
+                        new ArrayList<>(
+                            List.of(Block.onlyPrinted("Before you deploy: " + instruction + ":"))))
+                .add(new Block.Command("  ", sql)));
+    return steps.values().stream().<Markup>map(Markup::all).toList();
   }
 
   private Map<String, List<String>> sections(List<String> notChecked) {
@@ -116,23 +125,19 @@ record PatchReport(PatchSearch.Result result, Path file, Path base, HuntOptions.
   private String applyCommand() {
     String directory = HuntRunner.shown(base).toString();
     return "git "
-        + (directory.isEmpty() ? "" : "-C " + quoted(directory) + " ")
+        + (directory.isEmpty() ? "" : "-C " + Words.forShell(directory) + " ")
         + "apply "
-        + quoted(base.relativize(file).toString());
+        + Words.forShell(base.relativize(file).toString());
   }
 
   /** The build's arguments are left out, because they may be secrets. */
   private String recheckCommand(String id) {
     String project = target.project().toString();
     return "synod hunt "
-        + (project.isEmpty() ? "" : quoted(project) + " ")
+        + (project.isEmpty() ? "" : Words.forShell(project) + " ")
         + "--recheck "
-        + quoted(id)
+        + Words.forShell(id)
         + (target.arguments().isEmpty() ? "" : " -- BUILD_ARGUMENTS");
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w./:+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private static String sentence(String clause) {

@@ -53,6 +53,9 @@ record PatchRun(
 
   /** A failure of the search must not cost the user the report of the hunt. */
   private PatchSearch.Result search(Path copy, Path scratch) {
+    if (PatchSearch.openFindings(record).isEmpty()) {
+      return PatchSearch.declineAll(record, "");
+    }
     try {
       ProjectCopy original = ProjectCopy.of(hunted.root(), copy);
       ProjectSource source =

@@ -1,5 +1,6 @@
 package dev.synod.cli.hunt;
 
+import dev.synod.driver.report.HuntResult;
 import dev.synod.findings.Credentials;
 import dev.synod.junit.hunt.result.Entry;
 import java.util.HashSet;
@@ -22,21 +23,17 @@ final class UnrunTests {
     Set<String> seen = new HashSet<>();
     for (Entry entry : entries) {
       if (entry instanceof Entry.TestEnded ended) {
-        seen.add(outerClass(ended.test()));
+        seen.add(HuntResult.outerClassOf(ended.test()));
       } else if (entry instanceof Entry.NotRun spared) {
-        seen.add(outerClass(spared.testClass()));
+        seen.add(HuntResult.outerClassOf(spared.testClass()));
       } else if (entry instanceof Entry.Omitted omitted) {
-        seen.add(outerClass(omitted.subject()));
+        seen.add(HuntResult.outerClassOf(omitted.subject()));
       }
     }
     return classes.stream()
         .filter(name -> !seen.contains(name))
         .map(name -> new Entry.NotRun(name, LEFT_OUT))
         .toList();
-  }
-
-  private static String outerClass(String test) {
-    return test.split("[#$]", 2)[0];
   }
 
   /** Returns the error message of a hunt that has nothing to try because its tests had no clone. */

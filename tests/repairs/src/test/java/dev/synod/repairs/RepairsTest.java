@@ -92,7 +92,7 @@ class RepairsTest {
     Report report = ProjectHunts.reportOf(project);
     Files.writeString(
         project.directory().resolve("hunt.txt"),
-        HuntDocument.text(report, HuntDocument.complete(report), 160).toString());
+        HuntDocument.text(report.summary(), HuntDocument.complete(report), 160).toString());
     JsonNode json = ReportJson.of(report, report.outcome(true));
     List<JsonNode> all = json.get("findings").valueStream().toList();
     switch (project.version()) {

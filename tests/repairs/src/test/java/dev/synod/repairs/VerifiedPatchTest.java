@@ -7,13 +7,18 @@ import dev.synod.driver.patch.GitDiff;
 import dev.synod.driver.patch.PatchSearch;
 import dev.synod.driver.patch.ProjectCopy;
 import dev.synod.driver.recheck.HuntRecord;
+import dev.synod.driver.recheck.Recheck;
+import dev.synod.driver.repair.Draft;
 import dev.synod.driver.repair.ProjectSource;
 import dev.synod.driver.repair.RepairPlanner;
+import dev.synod.driver.runner.UnusableProjectException;
+import dev.synod.junit.hunt.result.Focus;
 import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -39,22 +44,14 @@ class VerifiedPatchTest {
     ProjectSource source =
         new ProjectSource(copy.root(), copy.files(), faulty.review().applications());
 
+    List<Recheck.Run> runs = new ArrayList<>();
     PatchSearch.Result result =
         new PatchSearch(
                 record,
                 new RepairPlanner(source, true),
                 (draft, focus) -> {
-                  Path directory = Files.createTempDirectory(root, "patched").resolve("desk");
-                  copy.writeWith(draft, directory);
-                  focus.write(Files.createDirectory(directory.resolve("target")));
-                  ShopProject patched =
-                      new ShopProject(faulty.source(), faulty.version(), directory);
-                  assertThatCode(() ->
-                          ProjectHunts.run(
-                              List.of(patched),
-                              Files.createDirectory(directory.resolveSibling("target"))))
-                      .doesNotThrowAnyException();
-                  return ProjectHunts.recheckOf(patched);
+                  runs.add(hunt(faulty, copy, draft, focus));
+                  return runs.getLast();
                 })
             .run();
 
@@ -72,5 +69,42 @@ class VerifiedPatchTest {
             "uk_customer_email",
             "@Transactional\n   void pair",
             "@Version");
+    assertThatABrokenRepairIsLeftOut(record, source, runs.getLast());
+  }
+
+  private static void assertThatABrokenRepairIsLeftOut(
+      HuntRecord record, ProjectSource source, Recheck.Run passed) throws IOException {
+    PatchSearch.Result result =
+        new PatchSearch(
+                record,
+                new RepairPlanner(source, true),
+                (draft, focus) -> {
+                  if (hasVersion(draft)) {
+                    throw new UnusableProjectException("the build fails");
+                  }
+                  return passed;
+                })
+            .run();
+
+    assertThat(hasVersion(result.draft())).isFalse();
+    assertThat(result.fixed()).hasSizeGreaterThan(result.declined().size());
+    assertThat(result.declined().toString()).contains("not verified");
+  }
+
+  private static boolean hasVersion(Draft draft) {
+    return draft.costs().stream().anyMatch(each -> each.contains("row of shelf"));
+  }
+
+  private static Recheck.Run hunt(ShopProject faulty, ProjectCopy copy, Draft draft, Focus focus)
+      throws IOException {
+    Path directory = Files.createTempDirectory(copy.root().getParent(), "patched").resolve("desk");
+    copy.writeWith(draft, directory);
+    focus.write(Files.createDirectory(directory.resolve("target")));
+    ShopProject patched = new ShopProject(faulty.source(), faulty.version(), directory);
+    assertThatCode(() ->
+            ProjectHunts.run(
+                List.of(patched), Files.createDirectory(directory.resolveSibling("target"))))
+        .doesNotThrowAnyException();
+    return ProjectHunts.recheckOf(patched);
   }
 }

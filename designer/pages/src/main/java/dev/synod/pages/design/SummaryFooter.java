@@ -1,5 +1,6 @@
 package dev.synod.pages.design;
 
+import dev.synod.report.html.Words;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
@@ -88,9 +89,7 @@ public record SummaryFooter(Path requirements, Path folder, boolean hasRecord) {
 
   /** The path, quoted for a shell if needed. */
   public static String quoted(Path file) {
-    String path = file.toString();
-    return path.matches("[A-Za-z0-9_./+:@%,=-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
-  }
+    return Words.forShell(file.toString()); }
 
   /** The first conflict or data class, as an example for {@code --explain}. */
   private static Optional<String> subject(Design design) {

@@ -26,4 +26,11 @@ public final class Words {
   public static String shortened(String text, int most) {
     return text.length() <= most ? text : text.substring(0, most - 1).stripTrailing() + "…";
   }
+
+  /** Quotes an argument of a printed command, unless a shell would leave the argument unchanged. */
+  public static String forShell(String argument) {
+    return argument.matches("[\\w./+:@%,=-]+")
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
+  }
 }

@@ -73,7 +73,7 @@ public final class PatchSearch {
     this.verifier = verifier;
   }
 
-  static List<ConfirmedFault> openFindings(HuntRecord hunt) {
+  public static List<ConfirmedFault> openFindings(HuntRecord hunt) {
     return hunt.faults().stream()
         .filter(each -> each.certainty() == Alarm.Certainty.FINDING && !each.accepted())
         .toList();
@@ -176,10 +176,7 @@ public final class PatchSearch {
    * tried apart.
    */
   private void splitOrReject(List<Proposal> batch, String reason) {
-    List<Proposal> others =
-        batch.stream()
-            .filter(each -> Collections.disjoint(each.repairs(), batch.getFirst().repairs()))
-            .toList();
+    List<Proposal> others = independentOfFirstHalf(batch);
     if (others.isEmpty()) {
       batch.forEach(each -> reject(each, reason));
       batches.addLast(nextOptions(namesOf(batch)));
@@ -189,12 +186,24 @@ public final class PatchSearch {
     }
   }
 
+  /**
+   * Returns the proposals that share no repair with the first half, or else with a smaller part.
+   */
+  private static List<Proposal> independentOfFirstHalf(List<Proposal> batch) {
+    List<Proposal> others = List.of();
+    for (int size = batch.size() / 2; size > 0 && others.isEmpty(); size--) {
+      List<SourceRepair> first =
+          batch.stream().limit(size).flatMap(each -> each.repairs().stream()).toList();
+      others = batch.stream().filter(each -> Collections.disjoint(each.repairs(), first)).toList();
+    }
+    return others;
+  }
+
   private void reject(Proposal proposal, String reason) {
     decline(
         proposal,
-        (RepairPlanner.changedTables(proposal.repairs()).isEmpty()
-                ? "a lock or a transaction"
-                : "a version or a unique key")
+        "a repair with "
+            + RepairPlanner.describe(proposal.repairs())
             + " was tried, but not verified. "
             + Words.capital(reason));
   }

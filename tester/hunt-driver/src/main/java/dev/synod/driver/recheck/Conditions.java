@@ -14,6 +14,7 @@ import dev.synod.review.findings.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -158,7 +159,7 @@ final class Conditions {
               + (fault.accepted() ? "accepted " : "earlier ")
               + Wording.key(alarm.certainty())
               + " "
-              + fault.name()
+              + earlierName(earlier).orElse(fault.name())
               + ", which remains");
     }
     // A lock, a version or a key can add a deadlock or an error to a bystander, but no race.
@@ -224,6 +225,20 @@ final class Conditions {
         && (seen
             || before.faults().stream()
                 .noneMatch(each -> each.accepted() && each.names().contains(fault.name())));
+  }
+
+  /**
+   * Returns the ID under which the hunt has reported some trials. A recheck may group them
+   * otherwise.
+   */
+  private Optional<String> earlierName(List<Entry.Tried> trials) {
+    return before.faults().stream()
+        .filter(fault ->
+            Stream.concat(fault.evidence().stream(), fault.related().stream())
+                .anyMatch(
+                    each -> trials.stream().anyMatch(one -> one.trial().equals(each.trial()))))
+        .map(ConfirmedFault::name)
+        .findFirst();
   }
 
   private boolean isJob(List<String> operations) {

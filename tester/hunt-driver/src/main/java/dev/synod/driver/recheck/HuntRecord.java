@@ -133,7 +133,7 @@ public record HuntRecord(
         Stream.concat(
                 testResults.passed().stream(),
                 all(Entry.Called.class).stream().map(Entry.Called::test))
-            .map(test -> test.split("[#$]", 2)[0]);
+            .map(HuntResult::outerClassOf);
     return new TestSelection(tests)
         .narrowedTo(
             Stream.concat(

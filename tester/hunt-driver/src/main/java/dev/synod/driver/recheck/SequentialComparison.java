@@ -125,8 +125,10 @@ final class SequentialComparison {
                 + calls
                 + " has another result: "
                 + text
-                + ". If that is intended, pass table.column, response.field or effect.field to"
-                + " --ignore.");
+                + ". If that is intended, "
+                + (nearest.stream().anyMatch(SequentialComparison::changesStatus)
+                    ? "run a whole hunt instead."
+                    : "pass table.column, response.field or effect.field to --ignore."));
   }
 
   /**
@@ -143,6 +145,11 @@ final class SequentialComparison {
       added.add("status 409 for a server error in " + String.join(" with ", earlier.calls()));
     }
     return new Outcome(now.before(), now.after(), replies, now.effects());
+  }
+
+  private static boolean changesStatus(Difference difference) {
+    return difference.part() == Difference.Part.RESPONSE
+        && difference.columns().stream().anyMatch(each -> each.name().equals("result"));
   }
 
   private static boolean isUndecided(List<Difference> differences) {

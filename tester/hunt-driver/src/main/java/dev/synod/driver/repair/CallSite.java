@@ -85,6 +85,15 @@ record CallSite(Method method, ExpressionTree tree) {
     return tree instanceof MethodInvocationTree call ? call.getArguments() : List.of();
   }
 
+  /** Returns the arguments, or the key that a map passes to a method reference. */
+  List<? extends ExpressionTree> passedValues() {
+    return tree instanceof MemberReferenceTree
+            && node().ancestors().get(1) instanceof MethodInvocationTree outer
+            && new CallSite(method, outer).name().matches("compute(IfAbsent|IfPresent)?")
+        ? outer.getArguments().stream().limit(1).toList()
+        : arguments();
+  }
+
   /** Returns the declarations of the called method that the receiver's type has in the source. */
   List<Method> declarations() {
     return target().methods(name()).stream()

@@ -1,12 +1,15 @@
 package dev.synod.driver.repair;
 
+import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.syntax.SourceType.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,8 @@ enum ConflictHandler {
   private static final String WEB = "org.springframework.web.bind.annotation.";
   private static final String STATUS = "org.springframework.http.HttpStatus";
   private static final String PROBLEM = "org.springframework.http.ProblemDetail";
+  private static final Pattern CONFLICT = Pattern.compile("HttpStatus\\.CONFLICT|\\b409\\b");
+  private static final Pattern STATUS_CODE = Pattern.compile("\\b[45]\\d\\d\\b");
 
   private final String failure;
   private final String message;
@@ -72,10 +77,21 @@ enum ConflictHandler {
     SourceType advice = general.owner();
     handlers.stream()
         .filter(each -> each.owner().equals(advice) && isPlain(each))
-        .min(Comparator.comparing(each -> !each.tree().toString().contains("CONFLICT")))
+        .min(
+            Comparator.comparing(
+                    (Method each) -> passedOn(each).matcher(each.tree().toString()).find())
+                .thenComparing(each -> !CONFLICT.matcher(each.tree().toString()).find()))
         .ifPresentOrElse(
             model -> draft.insertAfter(Node.of(model), copyOf(model, draft)),
-            () -> draft.addMember(advice, method(type -> draft.use(advice, type))));
+            () -> {
+              Declined.when(
+                  handlers.stream()
+                      .noneMatch(each -> each.tree().toString().contains("ProblemDetail")),
+                  "a conflict needs a response in the error format of "
+                      + advice.title()
+                      + ", whose handlers do more than pass on a status and a message");
+              draft.addMember(advice, method(type -> draft.use(advice, type)));
+            });
   }
 
   private static boolean handles(Method handler, String names) {
@@ -100,11 +116,12 @@ enum ConflictHandler {
       return false;
     }
     String name = handler.tree().getParameters().getFirst().getName().toString();
+    // Unlike the message, the class of a database exception reveals no SQL.
     String rest =
         toConflict(handler.tree().getBody().toString(), handler, "")
             .replace(name + ".getClass()", "")
-            .replaceAll("HttpStatus\\.CONFLICT|\"CONFLICT\"|\"[a-z]+\",", "");
-    return toConflict(handler.tree().toString(), handler, "").contains("HttpStatus.CONFLICT")
+            .replaceAll("\"(CONFLICT|Conflict|409)\"|\"[a-z]+\",|" + CONFLICT.pattern(), "");
+    return CONFLICT.matcher(toConflict(handler.tree().toString(), handler, "")).find()
         && !Pattern.compile(
                 "\"|\\b(\\d+|[A-Z_]{3,}|badRequest|notFound|" + Pattern.quote(name) + ")\\b")
             .matcher(rest)
@@ -130,8 +147,9 @@ enum ConflictHandler {
                 .toString()
                 .matches(".*(ExceptionHandler|ResponseStatus|ResponseBody)"))
         .forEach(each -> edits.add(draft.remove(type.at(each))));
-    return toConflict(draft.copyOf(Node.of(model), edits), model, '"' + message + '"')
-        .replace("HttpStatus.CONFLICT", draft.use(model.owner(), STATUS) + ".CONFLICT");
+    return Pattern.compile("(?<!\\.)HttpStatus(?=\\.CONFLICT)")
+        .matcher(toConflict(draft.copyOf(Node.of(model), edits), model, '"' + message + '"'))
+        .replaceAll(any -> draft.use(model.owner(), STATUS));
   }
 
   /** Replaces the status, its name and the message in the code of a handler. */
@@ -144,11 +162,46 @@ enum ConflictHandler {
             .map(each -> each.group(1))
             .findFirst()
             .orElse("CONFLICT");
-    return code.replace('"' + status + '"', "\"CONFLICT\"")
+    String number =
+        STATUS_CODE
+            .matcher(handler.tree().getBody().toString())
+            .results()
+            .map(MatchResult::group)
+            .findFirst()
+            .orElse("409");
+    Tree type = handler.tree().getParameters().getFirst().getType();
+    return passedOn(handler)
+        .matcher(code)
+        .replaceAll(
+            takesMessage(handler.owner().resolve(type.toString()))
+                ? "$1new " + type + "(" + message + ")"
+                : "$0")
+        .replaceAll("\\b" + number + "\\b", "409")
+        .replace('"' + status + '"', "\"CONFLICT\"")
+        .replaceAll("\"(?=[A-Z][a-z])(?i)" + status.replace('_', ' ') + '"', "\"Conflict\"")
         .replaceAll(
             "HttpStatus\\.[A-Z_]+|\\b" + Pattern.quote(exception) + "\\.get(Http)?Status\\(\\)",
             "HttpStatus.CONFLICT")
         .replace(exception + ".getMessage()", message);
+  }
+
+  /** Matches the handler's exception as a whole argument. */
+  private static Pattern passedOn(Method handler) {
+    String name = handler.tree().getParameters().getFirst().getName().toString();
+    return Pattern.compile("([(,]\\s*)" + Pattern.quote(name) + "(?=\\s*[,)])");
+  }
+
+  /**
+   * Returns whether an exception can be created from a message, and adds nothing to the message.
+   */
+  private static boolean takesMessage(JavaType exception) {
+    return exception.simpleName().matches("(Runtime)?Exception")
+        || exception.methods("<init>").stream()
+            .anyMatch(each ->
+                each.owner().equals(exception.source())
+                    && each.tree()
+                        .toString()
+                        .matches("(?s).*\\((final )?String (\\w+)\\) \\{\\s*super\\(\\2\\);\\s*}"));
   }
 
   private String method(UnaryOperator<String> use) {

@@ -53,7 +53,7 @@ record DuplicateCheck(Lookup lookup, Write insert, ProjectSource source) {
         lookup.use().method().title()
             + " does not simply refuse every duplicate, so a unique key may be too strict");
     source
-        .operations()
+        .operationsOn(insert.table())
         .forEach(operation ->
             operation
                 .all(Action.INSERT)

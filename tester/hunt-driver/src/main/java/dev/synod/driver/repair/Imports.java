@@ -66,8 +66,11 @@ final class Imports {
         });
   }
 
+  /** Counts the common parts of two names. Most styles give the JDK's imports a separate group. */
   private static int commonParts(ImportTree one, String other) {
-    return Arrays.mismatch(nameOf(one).split("\\.", -1), other.split("\\.", -1));
+    return nameOf(one).startsWith("java.") != other.startsWith("java.")
+        ? -1
+        : Arrays.mismatch(nameOf(one).split("\\.", -1), other.split("\\.", -1));
   }
 
   private static String nameOf(ImportTree each) {

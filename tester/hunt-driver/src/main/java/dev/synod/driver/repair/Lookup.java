@@ -3,7 +3,6 @@ package dev.synod.driver.repair;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
-import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.VariableTree;
@@ -178,18 +177,9 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
     }
     int parameter = call.method().tree().getParameters().indexOf(variable);
     if (from > index && parameter >= 0) {
-      CallSite caller = calls.get(from - 1);
-      // Map.computeIfAbsent passes its first argument to a method reference.
-      if (caller.tree() instanceof MemberReferenceTree
-          && caller.node().ancestors().get(1) instanceof MethodInvocationTree outer
-          && outer.getMethodSelect().toString().endsWith(".computeIfAbsent")) {
-        caller = new CallSite(caller.method(), outer);
-      }
+      List<? extends ExpressionTree> passed = calls.get(from - 1).passedValues();
       return rewrite(
-          parameter < caller.arguments().size() ? caller.arguments().get(parameter) : null,
-          from - 1,
-          index,
-          statement);
+          parameter < passed.size() ? passed.get(parameter) : null, from - 1, index, statement);
     }
     boolean visible =
         from == index
@@ -201,6 +191,14 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
   }
 
   String cost() {
-    return "Requests that change the same row of " + table + " now wait for each other's commit.";
+    boolean several =
+        query().name().matches("findAll.*|query|queryForList")
+            || query().declarations().stream()
+                .anyMatch(each ->
+                    String.valueOf(each.tree().getReturnType()).matches("(?!Optional<).*<.*"));
+    return several
+        ? "%s locks all rows of %s that its query returns, so their writers wait for its commit."
+            .formatted(use().method().title(), table)
+        : "Requests that change the same row of " + table + " now wait for each other's commit.";
   }
 }

@@ -165,9 +165,22 @@ public final class ProjectSource {
         .findFirst();
   }
 
-  /** Returns the operations that a review has found. */
-  Stream<Operation> operations() {
-    return applications.stream().flatMap(each -> each.operations().stream());
+  /**
+   * Returns the operations that use a table, or throws {@link Declined} if the review knows none.
+   */
+  Stream<Operation> operationsOn(String table) {
+    List<Operation> all =
+        applications.stream()
+            .flatMap(each -> each.operations().stream())
+            .filter(
+                operation -> operation.effects().stream().anyMatch(each -> concerns(each, table)))
+            .toList();
+    Declined.when(
+        all.isEmpty(),
+        "the review of the source has not found the code that uses "
+            + table
+            + ", which a change of the schema could break");
+    return all.stream();
   }
 
   /** Returns whether an effect of an operation concerns a table. */

@@ -90,6 +90,20 @@ public record RepairPlanner(ProjectSource source, boolean mayChangeSchema) {
         .toList();
   }
 
+  /** Names some repairs in a phrase, such as "a lock and a transaction". */
+  public static String describe(Collection<SourceRepair> repairs) {
+    return repairs.stream()
+        .map(each ->
+            switch (each) {
+              case VersionColumn version -> "a version column";
+              case UniqueKey key -> "a unique key";
+              case AddedTransaction transaction -> "a transaction";
+              default -> "a lock";
+            })
+        .distinct()
+        .collect(Collectors.joining(" and "));
+  }
+
   /** The victim of a deadlock may have written nothing yet. */
   private static boolean isStale(Write write, Alarm alarm) {
     return write.kind() != Write.Kind.INSERT

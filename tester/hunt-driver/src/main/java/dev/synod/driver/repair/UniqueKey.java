@@ -29,7 +29,7 @@ record UniqueKey(@Nullable Entity entity, String table, List<String> columns)
   public void applyTo(Draft draft) {
     String list = String.join(", ", columns);
     draft.addPreparation(
-        "Resolve the duplicates that this query returns, or the key cannot be added",
+        "A key cannot be added until you resolve the existing duplicates",
         "SELECT %s, COUNT(*) FROM %s WHERE %s IS NOT NULL GROUP BY %1$s HAVING COUNT(*) > 1;"
             .formatted(list, table, String.join(" IS NOT NULL AND ", columns)));
     if (entity != null) {

@@ -66,8 +66,7 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
    */
   private boolean mayBeSavedAsCopy(ProjectSource source) {
     String id = entity.id().name();
-    return !entity.id().annotations().has("GeneratedValue")
-        || source.callsOf("set" + Words.capital(id)).stream()
+    return source.callsOf("set" + Words.capital(id)).stream()
             .anyMatch(each ->
                 each.target().simpleName().equals(entity.name())
                     && !each.arguments().toString().equals("null"))
@@ -85,7 +84,7 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
             ".*/src/main/.*\\.java",
             "@ModelAttribute(\\([^)]*\\))?\\s+(@\\w+\\s+)*" + entity.name() + "\\s")
         || source
-            .operations()
+            .operationsOn(table)
             .anyMatch(operation ->
                 operation
                     .all(each -> source.concerns(each, table))
@@ -96,10 +95,12 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
 
   private void requireOnlyManagedUpdates(ProjectSource source) {
     Declined.when(
-        mayBeSavedAsCopy(source),
-        "the code assigns the ID of "
-            + entity.name()
-            + " or takes it from a request, and such a copy would lack a version");
+        !entity.id().annotations().has("GeneratedValue"),
+        entity.name()
+            + "."
+            + entity.id().name()
+            + " has no @GeneratedValue, so a new object may replace a row without knowing its"
+            + " version");
     Declined.when(
         source.mentions(
             ".*/src/main/.*\\.(java|kt|xml)",
@@ -111,5 +112,10 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
             ".*\\.(java|kt|xml|sql)",
             "(?i)\\binto\\s+(\\S+\\.)?[`\"]?" + Pattern.quote(table) + "[`\"]?\\s+values\\b"),
         "a statement inserts into " + table + " without naming its columns");
+    Declined.when(
+        mayBeSavedAsCopy(source),
+        "the code assigns the ID of "
+            + entity.name()
+            + " or takes it from a request, and such a copy would lack a version");
   }
 }

@@ -85,11 +85,6 @@ public final class HuntDocument {
         : List.of(Markup.all(new Block.Heading(heading), all(texts, HuntDocument::bullet)));
   }
 
-  /** Lays out some content for a terminal, and ends it with the summary. */
-  public static PlainText text(Report report, List<Markup> content, int columns) {
-    return text(report.summary(), content, columns);
-  }
-
   /** Lays out some content for a terminal, and ends it with a line. */
   public static PlainText text(String summary, List<Markup> content, int columns) {
     PlainText text = new PlainText(columns).add(content.subList(0, 1), "");

@@ -128,4 +128,9 @@ public record HuntResult(
   public static String classOf(String test) {
     return test.split("#", 2)[0];
   }
+
+  /** Returns the top-level class of a test or of a nested test class. */
+  public static String outerClassOf(String test) {
+    return test.split("[#$]", 2)[0];
+  }
 }

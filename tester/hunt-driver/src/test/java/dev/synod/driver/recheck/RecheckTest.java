@@ -167,7 +167,7 @@ class RecheckTest {
     Alarm deadlock = Entries.alarm(Alarm.Certainty.FINDING, Alarm.Symptom.DEADLOCK);
 
     assertThat(recheck(PASSED, tried(TWICE), deposit(0, 100, 201)))
-        .contains("NOT_FIXED", "is status 201, but was status 200");
+        .contains("NOT_FIXED", "is status 201, but was status 200", "a whole hunt");
     assertThat(recheck(PASSED, tried(TWICE), SAME, tried(Entries.race(RENAME, DEPOSIT), deadlock)))
         .contains("NOT_FIXED", ":deadlock");
     assertThat(recheck(new TestResults(Set.of(), Set.of(TEST)), tried(TWICE), SAME))

@@ -17,16 +17,26 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import liquibase.Liquibase;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.exception.LiquibaseException;
+import liquibase.resource.DirectoryResourceAccessor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans repairs for sources whose comments mark the frames of a query and of a write. */
 class RepairPlannerTest {
@@ -59,11 +69,27 @@ class RepairPlannerTest {
 
   private static final String OPEN =
       """
-      void pay(String name) {
+      @PostMapping("/wallets") void pay(String name) {
         if (wallets.existsByName(name)) throw new Refusal(); // read 1
         wallets.save(new Wallet(name)); // write 1
       }
       """;
+
+  private static final Map<String, String> CHANGELOGS =
+      Map.of(
+          "sql",
+          "--liquibase formatted sql\n--changeset ann:1\n%s;",
+          "yaml",
+          "databaseChangeLog:\n- changeSet: {id: 1, author: ann, changes: [sql: {sql: %s}]}",
+          "xml",
+          """
+          <databaseChangeLog xmlns="http://www.liquibase.org/xml/ns/dbchangelog"
+            xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+            xsi:schemaLocation="http://www.liquibase.org/xml/ns/dbchangelog
+              http://www.liquibase.org/xml/ns/dbchangelog/dbchangelog-latest.xsd">
+            <changeSet id="1" author="ann"><sql>%s</sql></changeSet>
+          </databaseChangeLog>
+          """);
 
   @TempDir private Path root;
 
@@ -196,9 +222,6 @@ class RepairPlannerTest {
           """
           V1_09__a.sql | create table wallet (id int); | V1_10__add_uk_wallet_name.sql
           schema.sql   | create table wallet (id int); | (id int, constraint uk_wallet_name unique
-          log.xml      | <databaseChangeLog></databaseChangeLog> | <sql>ALTER TABLE wallet ADD
-          log.yaml     | databaseChangeLog:            | sql: ALTER TABLE wallet ADD
-          log.sql      | --liquibase formatted sql     | --changeset synod:add_uk_wallet_name
           """)
   void aKeyGoesWhereTheSchemaIsDefined(String file, String text, String expected)
       throws IOException {
@@ -208,23 +231,81 @@ class RepairPlannerTest {
         .contains(expected, "@UniqueConstraint", "HttpStatus.CONFLICT");
   }
 
-  @Test
+  @ParameterizedTest
   @Large
-  void aConflictGetsTheErrorFormatOfTheProject() throws IOException {
+  @ValueSource(strings = {"xml", "yaml", "sql"})
+  void liquibaseAddsTheKey(String format) throws IOException, SQLException, LiquibaseException {
+    String name = "log." + format;
+    write(
+        "main/resources/" + name,
+        CHANGELOGS.get(format).formatted("create table wallet (name int)"));
+    Map<Path, FileText> files = draft(OPEN, Write.Kind.INSERT, RepairPlanner.Strategy.LOCK).files();
+    Files.write(
+        root.resolve(name), files.get(root.resolve("copy/src/main/resources/" + name)).bytes());
+    System.setProperty("liquibase.analytics.enabled", "false");
+
+    try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
+        Liquibase liquibase =
+            new Liquibase(
+                name, new DirectoryResourceAccessor(root), new JdbcConnection(connection));
+        Statement statement = connection.createStatement()) {
+      liquibase.update();
+
+      assertThatThrownBy(() -> statement.execute("insert into wallet values (1), (1)"))
+          .hasMessageContaining("UK_WALLET_NAME");
+    }
+  }
+
+  private String repairedWithHandler(String arguments) throws IOException {
     write(
         "main/java/bank/Errors.java",
         """
         @RestControllerAdvice
         class Errors {
-          @ExceptionHandler(MissingException.class)
-          @Documented("410")
-          Reply gone(MissingException e) { return new Reply(e.getStatus(), e.getMessage()); }
+          @ExceptionHandler(GoneException.class)
+          @Documented("absent")
+          Reply gone(GoneException e) { return new Reply(%s); }
         }
-        """);
+        class GoneException extends Exception { GoneException(String text) { super(text); } }
+        """
+            .formatted(arguments));
+    return repaired(OPEN, Write.Kind.INSERT);
+  }
 
-    assertThat(repaired(OPEN, Write.Kind.INSERT))
-        .contains("new Reply(HttpStatus.CONFLICT, \"The request")
-        .containsOnlyOnce("410");
+  @ParameterizedTest
+  @Large
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          e.getStatus(), e.getMessage()           | HttpStatus.CONFLICT, "The request
+          410, e.getMessage()                     | 409, "The request
+          HttpStatus.GONE, "Gone", e.getMessage() | HttpStatus.CONFLICT, "Conflict", "The request
+          HttpStatus.GONE, e                      | HttpStatus.CONFLICT, new GoneException("The
+          """)
+  void aConflictGetsTheErrorFormatOfTheProject(String arguments, String expected)
+      throws IOException {
+    assertThat(repairedWithHandler(arguments))
+        .contains("new Reply(" + expected)
+        .containsOnlyOnce("absent");
+  }
+
+  @Test
+  @Large
+  void anErrorFormatWithItsOwnCodesIsDeclined() {
+    assertThatThrownBy(() -> repairedWithHandler("HttpStatus.GONE, Codes.NO_WALLET"))
+        .hasMessageContaining("error format of Errors");
+  }
+
+  @Test
+  @Large
+  void theCostOfLockingABatchIsNamed() throws IOException {
+    String members =
+        DEPOSIT.replace(
+            "wallets.findById(id).orElseThrow()", "jdbc.query(\"select * from wallet\", ROW)");
+
+    assertThat(draft(members, Write.Kind.UPDATE, RepairPlanner.Strategy.LOCK).costs())
+        .anyMatch(each -> each.contains("locks all rows of wallet"));
   }
 
   @ParameterizedTest
@@ -238,7 +319,8 @@ class RepairPlannerTest {
           INSERT | throw new Refusal() | return      | does not simply refuse
           INSERT | ByName(name) | ByName(ADMIN)      | does more than compare
           INSERT | ByName    | ByNameIgnoreCase      | does more than compare
-          INSERT | void | @PutMapping void a() { wallets.save(new Wallet()); } void | without
+          INSERT | @Post | @PutMapping void a() { wallets.save(new Wallet()); } @Post | without
+          INSERT | @PostMapping | @Route                | has not found the code
           UPDATE | (wallet); | (wallet); if (id < 0) throw new Refusal(); | could roll back
           UPDATE | void pay  | void all() { for (long id : ids) pay(id); } void pay | in a loop
           UPDATE | wallets.findById(id) | user.wallet() | through an association

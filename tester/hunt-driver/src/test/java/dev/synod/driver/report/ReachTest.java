@@ -67,7 +67,8 @@ class ReachTest {
 
   private String screen() throws IOException {
     Report report = report();
-    return HuntDocument.text(report, HuntDocument.screen(report, "Saved."), 999).toString();
+    return HuntDocument.text(report.summary(), HuntDocument.screen(report, "Saved."), 999)
+        .toString();
   }
 
   /** Returns a text with the report in each other format. */
@@ -82,7 +83,7 @@ class ReachTest {
 
   private String details() throws IOException {
     Report report = report();
-    return HuntDocument.text(report, HuntDocument.complete(report), 999).toString();
+    return HuntDocument.text(report.summary(), HuntDocument.complete(report), 999).toString();
   }
 
   @Test

@@ -121,12 +121,13 @@ class ReportTest {
   }
 
   private String screen(Report report) {
-    return HuntDocument.text(report, HuntDocument.screen(report, "Saved."), columns).toString();
+    return HuntDocument.text(report.summary(), HuntDocument.screen(report, "Saved."), columns)
+        .toString();
   }
 
   private String details() throws Exception {
     Report report = report();
-    return HuntDocument.text(report, HuntDocument.complete(report), columns).toString();
+    return HuntDocument.text(report.summary(), HuntDocument.complete(report), columns).toString();
   }
 
   private String markdown() throws Exception {

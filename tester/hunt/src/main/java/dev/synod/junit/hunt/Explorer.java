@@ -112,6 +112,7 @@ final class Explorer {
           return report(candidate, script, made);
         }
         case Late late -> {
+          leaveUnfinished(candidate);
           return Optional.empty();
         }
         case Impossible impossible -> {
@@ -123,6 +124,15 @@ final class Explorer {
     // A test may use values that production rejects, such as the ID of a row that does not exist.
     boolean repeat = constrained && migrations != null && migrations.addsConstraints();
     return repeat ? make(candidate, next, false) : giveUp(candidate, reason);
+  }
+
+  /**
+   * Announces a speculative trial for which a recheck has no time, so that its result is unknown.
+   */
+  void leaveUnfinished(Candidate candidate) {
+    if (candidate.isSpeculative() && campaign.isRecheck()) {
+      campaign.add(new Entry.Planned(List.of(candidate.trial())));
+    }
   }
 
   private Optional<Candidate> giveUp(Candidate candidate, String reason) {

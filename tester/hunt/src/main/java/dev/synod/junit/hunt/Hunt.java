@@ -245,6 +245,7 @@ public final class Hunt {
     pending.stream()
         .filter(each -> !each.isSpeculative() && !campaign.isOver())
         .forEach(each -> campaign.add(new Entry.NotTried(each.trial(), reason)));
+    pending.forEach(explorer::leaveUnfinished);
     pending.clear();
     LOCK.lock();
     try {
@@ -270,6 +271,7 @@ public final class Hunt {
       hunts.forEach(hunt ->
           hunt.explore(campaign().endOfShare(1), each -> each.priority().compareTo(priority) <= 0));
     }
+    hunts.forEach(hunt -> hunt.pending.forEach(hunt.explorer::leaveUnfinished));
     campaign().addOnce(new Entry.Finished());
   }
 

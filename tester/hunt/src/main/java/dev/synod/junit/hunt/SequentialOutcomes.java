@@ -119,7 +119,7 @@ final class SequentialOutcomes {
                 new Effect(
                     each.kind(),
                     redaction.text(each.target()),
-                    each.key(),
+                    each.key() == null ? null : redaction.text(each.key()),
                     each.repeatable(),
                     mask("", each.payload())))
             .toList());

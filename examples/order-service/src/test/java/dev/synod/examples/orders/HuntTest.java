@@ -55,13 +55,17 @@ class HuntTest {
   }
 
   @Test
-  void theOrderServiceHasNoFinding() throws Exception {
+  void theOrderServiceHasNoFindingAndNoQuestion() throws Exception {
     // A second instance would double the time, and the other test has one.
     List<Entry> entries =
         hunt("-Dsynod.hunt.instances=1", TestJvm.class.getName(), CheckoutTest.class.getName());
 
     assertThat(alarms(entries, Alarm.Certainty.FINDING)).isEmpty();
+    assertThat(alarms(entries, Alarm.Certainty.QUESTION)).isEmpty();
     assertThat(unreached(entries)).isEmpty();
+    assertThat(all(entries, Entry.Tried.class).flatMap(each -> each.caveats().stream()))
+        .as("the idle workers of several queues do not poll")
+        .noneMatch(each -> each.contains("busy loop"));
   }
 
   @Test

@@ -251,6 +251,10 @@ final class Dispatcher {
     if (news != null) {
       long now = host.nanoTime();
       news.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+      // An outlook shows the leases that have ended, so the next one can wait for a further lease.
+      if (now - workAt >= watcher.intervalNanos()) {
+        workAt = now + delivery.options().lease().toNanos();
+      }
       workAt = earliest(workAt, searchAt);
       Duration retention = delivery.options().retention();
       expired = news.oldestFinished().filter(age -> age.compareTo(retention) >= 0).isPresent();

@@ -12,7 +12,9 @@ create table if not exists stock (
   reserved int not null,
   sent int not null
 );
-insert into stock select 'hat', 1000, 0, 0 where not exists (select 1 from stock);
+alter table stock add column if not exists fence bigint default 0 not null;
+insert into stock (item, free, reserved, sent)
+  select 'hat', 1000, 0, 0 where not exists (select 1 from stock);
 
 create table if not exists account (owner varchar(40) primary key, cents bigint not null);
 insert into account select 'shop', 0 where not exists (select 1 from account);

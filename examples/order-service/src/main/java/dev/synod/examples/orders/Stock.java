@@ -1,11 +1,17 @@
 package dev.synod.examples.orders;
 
+import dev.synod.patterns.guard.FenceColumn;
 import dev.synod.patterns.lock.DistributedLock;
+import dev.synod.patterns.observation.Observer;
+import dev.synod.patterns.task.TaskQueues;
+import dev.synod.patterns.task.Tasks;
 import dev.synod.spring.idempotency.Idempotent;
-import dev.synod.spring.job.OnOneInstance;
+import dev.synod.spring.schedule.Recurring;
+import java.sql.Connection;
 import java.util.List;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -15,35 +21,59 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class Stock {
 
-  private static final int FULL = 1_000;
+  private static final FenceColumn FENCE =
+      new FenceColumn("stock", "item", "fence", Observer.none());
 
   private final DistributedLock lock;
   private final Supplier supplier;
+  private final Tasks<Supplier.Purchase> purchases;
   private final JdbcClient database;
+  private final JdbcTemplate connections;
+  private final TransactionTemplate transactions;
 
-  Stock(DistributedLock lock, Supplier supplier, JdbcClient database) {
+  Stock(
+      DistributedLock lock,
+      Supplier supplier,
+      TaskQueues queues,
+      JdbcTemplate connections,
+      TransactionTemplate transactions) {
     this.lock = lock;
     this.supplier = supplier;
-    this.database = database;
+    this.purchases =
+        queues.of(
+            "purchase",
+            Supplier.Purchase.class,
+            (purchase, task) -> supplier.send(purchase, task.uniqueKey()));
+    this.database = JdbcClient.create(connections);
+    this.connections = connections;
+    this.transactions = transactions;
   }
 
   /**
-   * Restocks an item. Without the lock, two instances could check the stock at the same time and
-   * both order from the supplier. The supplier call is too slow to run inside a database
-   * transaction.
+   * Restocks an item up to the supplier's forecast. The forecast is too slow for a database
+   * transaction, so a lock keeps two instances from applying forecasts in the wrong order.
    */
   @PostMapping("/stock/{item}/deliveries")
   int refill(@PathVariable String item) throws InterruptedException {
-    return lock.run("stock/" + item, handle -> put(item, supplier.send(item, missing(item))));
+    return lock.run(
+        "stock/" + item,
+        handle -> {
+          int target = supplier.forecast(item);
+          return transactions.execute(status -> buy(item, target, handle.token()));
+        });
   }
 
-  /** Returns the shortfall, which is zero if returns have pushed the stock above the target. */
-  private int missing(String item) {
-    return Math.max(0, FULL - free(item));
-  }
-
-  private int put(String item, int number) {
-    database.sql("update stock set free = free + ? where item = ?").params(number, item).update();
+  /** Commits the new stock together with its purchase. The fence rejects an expired lock holder. */
+  private int buy(String item, int target, long token) {
+    connections.execute((Connection connection) -> {
+      FENCE.admit(connection, item, token);
+      return item;
+    });
+    int number = Math.max(0, target - free(item));
+    if (number > 0) {
+      database.sql("update stock set free = ? where item = ?").params(target, item).update();
+      purchases.add(item + "/" + token, new Supplier.Purchase(item, number));
+    }
     return number;
   }
 
@@ -66,8 +96,8 @@ class Stock {
         .single();
   }
 
-  @Scheduled(cron = "0 0 2 * * *")
-  @OnOneInstance
+  /** An interrupted run is repeated, and then buys only what is still missing. */
+  @Recurring(name = "refill", cron = "0 0 2 * * *")
   void refillEachNight() throws InterruptedException {
     List<String> items =
         database.sql("select item from stock").query((row, index) -> row.getString("item")).list();

@@ -123,6 +123,9 @@ The BSD license of RE2/J is `META-INF/licenses/re2j.txt` in the jar of `synod-re
                 <replaceregexp encoding="UTF-8" match="(?&lt;=&lt;revision>|&lt;synod.version>)[^&lt;]+" replace="${project.version}">
                   <fileset dir="${adapted}" includes="pom.xml,examples/tickets-fix/pom.xml" />
                 </replaceregexp>
+                <replaceregexp encoding="UTF-8" flags="g" match="\d+\.\d+\.\d+-SNAPSHOT" replace="${project.version}">
+                  <fileset dir="${adapted}" includes="docs/**/*.md" />
+                </replaceregexp>
                 <replace dir="${adapted}/examples" includes="*/run" encoding="UTF-8" failOnNoReplacements="true"
                     token="build/launcher/find-jdk" value="lib/find-jdk" />
                 <!-- The scripts of the other examples build the libraries, which the zip file already has. -->

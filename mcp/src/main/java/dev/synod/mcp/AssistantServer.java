@@ -40,7 +40,9 @@ public final class AssistantServer {
   public AssistantServer(String version, Tools commands, UnaryOperator<String> withCommandName) {
     this.version = version;
     this.commands = commands;
-    guides = new Guides(withCommandName);
+    guides =
+        new Guides(
+            text -> withCommandName.apply(text).replaceAll("\\d+\\.\\d+\\.\\d+-SNAPSHOT", version));
   }
 
   private ProtocolServer protocol(boolean shared) {

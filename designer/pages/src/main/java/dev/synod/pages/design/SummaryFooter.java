@@ -1,6 +1,5 @@
 package dev.synod.pages.design;
 
-import dev.synod.report.html.Words;
 import dev.synod.design.architecture.ClassDesign;
 import dev.synod.design.architecture.Deployment;
 import dev.synod.design.architecture.Design;
@@ -13,6 +12,7 @@ import dev.synod.design.architecture.Topic;
 import dev.synod.design.architecture.UnmetLimit;
 import dev.synod.report.html.Block;
 import dev.synod.report.html.Markup;
+import dev.synod.report.html.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,8 @@ public record SummaryFooter(Path requirements, Path folder, boolean hasRecord) {
 
   /** The path, quoted for a shell if needed. */
   public static String quoted(Path file) {
-    return Words.forShell(file.toString()); }
+    return Words.forShell(file.toString());
+  }
 
   /** The first conflict or data class, as an example for {@code --explain}. */
   private static Optional<String> subject(Design design) {

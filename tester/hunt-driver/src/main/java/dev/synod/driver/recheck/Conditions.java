@@ -392,7 +392,9 @@ final class Conditions {
   private Recheck limits() {
     List<String> limits =
         new ArrayList<>(
-            List.of("invalid requests, such as one for an unknown ID, unless a test makes them"));
+            List.of(
+                "invalid requests, such as one for an unknown ID, unless a test makes them",
+                "whether an exception handler responds to a server error with a status below 500"));
     if (triedNow.stream().allMatch(each -> each.trial().instances() == 1)) {
       limits.add("two instances of the application");
     }

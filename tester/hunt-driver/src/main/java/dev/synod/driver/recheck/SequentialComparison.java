@@ -89,7 +89,10 @@ final class SequentialComparison {
                     "secrets, the text of error responses, and times that differ by less than "
                         + Formatting.count(tolerance.toHours(), "hour")));
     if (mayChangeKeys) {
-      all = all.and(Recheck.limit("whether the keys of messages and remote calls are as before"));
+      all =
+          all.and(
+              Recheck.limit(
+                  "whether the keys of messages and remote calls are as before, or too broad"));
     }
     return ignored.names().isEmpty()
         ? all

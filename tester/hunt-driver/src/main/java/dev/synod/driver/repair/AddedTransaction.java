@@ -2,8 +2,10 @@ package dev.synod.driver.repair;
 
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.CatchTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.ThrowTree;
 import dev.synod.review.application.syntax.SourceType.Method;
 import java.util.ArrayList;
@@ -61,8 +63,16 @@ record AddedTransaction(Method method) implements SourceRepair {
       repairs.add(new AddedTransaction(method));
     }
     if (!repairs.isEmpty()) {
+      String outline = outline(method, source, 0);
       Declined.when(
-          outline(method, source, 0).matches(".*W.*F.*"),
+          source.callsOut(method),
+          "a transaction in " + method.title() + " would include a call of another system");
+      Declined.when(
+          outline.contains("U"),
+          method.title()
+              + " can change an entity without saving it, and a transaction would save it");
+      Declined.when(
+          outline.matches(".*W.*F.*"),
           method.title()
               + " throws or catches an exception after a write, which a new transaction could roll"
               + " back");
@@ -90,7 +100,7 @@ record AddedTransaction(Method method) implements SourceRepair {
   /**
    * Returns a W for each write of a method and its callees, and an F for each failure that they
    * throw or catch. Code that counts failed attempts would lose its count in a transaction, on a
-   * path that no trial may take.
+   * path that no trial may take. A U stands for a change of an entity that may not be saved.
    */
   private static String outline(Method method, ProjectSource source, int depth) {
     Node node = Node.of(method);
@@ -108,11 +118,39 @@ record AddedTransaction(Method method) implements SourceRepair {
           call.node().end(),
           writes
               ? "W"
-              : callees.stream()
-                  .map(each -> outline(each, source, depth + 1))
-                  .collect(Collectors.joining()));
+              : mayStayUnsaved(call)
+                  ? "U"
+                  : callees.stream()
+                      .map(each -> outline(each, source, depth + 1))
+                      .collect(Collectors.joining()));
     }
     return String.join("", steps.values());
+  }
+
+  /**
+   * Returns whether a call changes an entity in a method that saves, but not always after the call.
+   */
+  private static boolean mayStayUnsaved(CallSite change) {
+    Node node = change.node();
+    if (change.receiver().equals("this")
+        || !change.target().annotations().has("Entity")
+        || !(node.ancestors().get(1) instanceof ExpressionStatementTree)) {
+      return false;
+    }
+    List<Node> saves =
+        CallSite.in(change.method()).stream()
+            .filter(each -> each.name().startsWith("save"))
+            .map(CallSite::node)
+            .toList();
+    List<Node> exits =
+        Node.of(change.method()).find(ReturnTree.class).stream().map(node::at).toList();
+    return !saves.isEmpty()
+        && saves.stream()
+            .noneMatch(save ->
+                save.end() > node.end()
+                    && node.at(save.statement().ancestors().get(1)).contains(node)
+                    && exits.stream()
+                        .noneMatch(each -> each.end() > node.end() && each.end() < save.end()));
   }
 
   @Override

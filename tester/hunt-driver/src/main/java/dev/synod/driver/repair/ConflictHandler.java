@@ -1,16 +1,10 @@
 package dev.synod.driver.repair;
 
-import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
-import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType;
 import dev.synod.review.application.syntax.SourceType.Method;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,10 +24,8 @@ enum ConflictHandler {
       "the violation of any other unique key");
 
   private static final String WEB = "org.springframework.web.bind.annotation.";
-  private static final String STATUS = "org.springframework.http.HttpStatus";
+  static final String STATUS = "org.springframework.http.HttpStatus";
   private static final String PROBLEM = "org.springframework.http.ProblemDetail";
-  private static final Pattern CONFLICT = Pattern.compile("HttpStatus\\.CONFLICT|\\b409\\b");
-  private static final Pattern STATUS_CODE = Pattern.compile("\\b[45]\\d\\d\\b");
 
   private final String failure;
   private final String message;
@@ -51,19 +43,16 @@ enum ConflictHandler {
 
   /** The handler goes beside that of all exceptions, which would otherwise take precedence. */
   void addTo(Draft draft) {
-    List<Method> handlers =
-        draft
-            .source
-            .methods()
-            .filter(each ->
-                each.annotations().has("ExceptionHandler")
-                    && (each.owner().annotations().has("RestControllerAdvice")
-                        || each.owner().annotations().has("ControllerAdvice")))
-            .toList();
+    List<Method> all =
+        draft.source.methods().filter(each -> each.annotations().has("ExceptionHandler")).toList();
+    List<Method> handlers = all.stream().filter(ConflictHandler::servesAllControllers).toList();
     if (handlers.stream().anyMatch(each -> handles(each, failure + "Exception"))) {
       return;
     }
-    draft.addCost("The new handler also responds with status 409 to " + others + ".");
+    draft.addCost(
+        "The new handler also responds with status 409 to "
+            + others
+            + ", which then no longer shows as a server error.");
     Method general =
         handlers.stream()
             .min(
@@ -71,18 +60,23 @@ enum ConflictHandler {
                     each -> !handles(each, "Exception|RuntimeException|Throwable")))
             .orElse(null);
     if (general == null) {
+      Declined.when(
+          !all.isEmpty()
+              || draft.source.mentions(
+                  ".*/src/main/.*\\.java", "\\b(Default)?Error(Attributes|Controller)\\b"),
+          "the project has its own error format, but no advice for all controllers that could"
+              + " respond to a conflict");
       addClass(draft);
       return;
     }
     SourceType advice = general.owner();
     handlers.stream()
-        .filter(each -> each.owner().equals(advice) && isPlain(each))
-        .min(
-            Comparator.comparing(
-                    (Method each) -> passedOn(each).matcher(each.tree().toString()).find())
-                .thenComparing(each -> !CONFLICT.matcher(each.tree().toString()).find()))
+        .filter(each -> each.owner().equals(advice))
+        .map(ModelHandler::new)
+        .filter(ModelHandler::isPlain)
+        .min(ModelHandler.NEAREST_FIRST)
         .ifPresentOrElse(
-            model -> draft.insertAfter(Node.of(model), copyOf(model, draft)),
+            model -> model.addCopy("handle" + failure, exception(), message, draft),
             () -> {
               Declined.when(
                   handlers.stream()
@@ -92,6 +86,12 @@ enum ConflictHandler {
                       + ", whose handlers do more than pass on a status and a message");
               draft.addMember(advice, method(type -> draft.use(advice, type)));
             });
+  }
+
+  private static boolean servesAllControllers(Method handler) {
+    return Stream.of("RestControllerAdvice", "ControllerAdvice")
+        .flatMap(each -> handler.owner().annotations().find(each).stream())
+        .anyMatch(each -> each.tree().getArguments().isEmpty());
   }
 
   private static boolean handles(Method handler, String names) {
@@ -104,104 +104,6 @@ enum ConflictHandler {
                 .stream(),
             handler.tree().getParameters().stream().map(each -> each.getType().toString()))
         .anyMatch(each -> each.matches(names));
-  }
-
-  /**
-   * Returns whether a handler builds the project's error response from nothing but a status and a
-   * message.
-   */
-  private static boolean isPlain(Method handler) {
-    if (handler.arity() == 0
-        || !handler.tree().getParameters().getFirst().getType().toString().endsWith("Exception")) {
-      return false;
-    }
-    String name = handler.tree().getParameters().getFirst().getName().toString();
-    // Unlike the message, the class of a database exception reveals no SQL.
-    String rest =
-        toConflict(handler.tree().getBody().toString(), handler, "")
-            .replace(name + ".getClass()", "")
-            .replaceAll("\"(CONFLICT|Conflict|409)\"|\"[a-z]+\",|" + CONFLICT.pattern(), "");
-    return CONFLICT.matcher(toConflict(handler.tree().toString(), handler, "")).find()
-        && !Pattern.compile(
-                "\"|\\b(\\d+|[A-Z_]{3,}|badRequest|notFound|" + Pattern.quote(name) + ")\\b")
-            .matcher(rest)
-            .find();
-  }
-
-  private String copyOf(Method model, Draft draft) {
-    VariableTree parameter = model.tree().getParameters().getFirst();
-    Node annotation =
-        Node.of(model).at(model.annotations().find("ExceptionHandler").orElseThrow().tree());
-    Node type = annotation.at(parameter.getType());
-    String name = draft.use(model.owner(), exception());
-    List<Draft.Edit> edits =
-        new ArrayList<>(
-            List.of(
-                new Draft.Edit(
-                    annotation.start(), annotation.end(), "@ExceptionHandler(" + name + ".class)"),
-                draft.rename(model, "handle" + failure),
-                new Draft.Edit(type.start(), type.end(), name)));
-    model.tree().getModifiers().getAnnotations().stream()
-        .filter(each ->
-            !each.getAnnotationType()
-                .toString()
-                .matches(".*(ExceptionHandler|ResponseStatus|ResponseBody)"))
-        .forEach(each -> edits.add(draft.remove(type.at(each))));
-    return Pattern.compile("(?<!\\.)HttpStatus(?=\\.CONFLICT)")
-        .matcher(toConflict(draft.copyOf(Node.of(model), edits), model, '"' + message + '"'))
-        .replaceAll(any -> draft.use(model.owner(), STATUS));
-  }
-
-  /** Replaces the status, its name and the message in the code of a handler. */
-  private static String toConflict(String code, Method handler, String message) {
-    String exception = handler.tree().getParameters().getFirst().getName().toString();
-    String status =
-        Pattern.compile("HttpStatus\\.([A-Z_]+)")
-            .matcher(code)
-            .results()
-            .map(each -> each.group(1))
-            .findFirst()
-            .orElse("CONFLICT");
-    String number =
-        STATUS_CODE
-            .matcher(handler.tree().getBody().toString())
-            .results()
-            .map(MatchResult::group)
-            .findFirst()
-            .orElse("409");
-    Tree type = handler.tree().getParameters().getFirst().getType();
-    return passedOn(handler)
-        .matcher(code)
-        .replaceAll(
-            takesMessage(handler.owner().resolve(type.toString()))
-                ? "$1new " + type + "(" + message + ")"
-                : "$0")
-        .replaceAll("\\b" + number + "\\b", "409")
-        .replace('"' + status + '"', "\"CONFLICT\"")
-        .replaceAll("\"(?=[A-Z][a-z])(?i)" + status.replace('_', ' ') + '"', "\"Conflict\"")
-        .replaceAll(
-            "HttpStatus\\.[A-Z_]+|\\b" + Pattern.quote(exception) + "\\.get(Http)?Status\\(\\)",
-            "HttpStatus.CONFLICT")
-        .replace(exception + ".getMessage()", message);
-  }
-
-  /** Matches the handler's exception as a whole argument. */
-  private static Pattern passedOn(Method handler) {
-    String name = handler.tree().getParameters().getFirst().getName().toString();
-    return Pattern.compile("([(,]\\s*)" + Pattern.quote(name) + "(?=\\s*[,)])");
-  }
-
-  /**
-   * Returns whether an exception can be created from a message, and adds nothing to the message.
-   */
-  private static boolean takesMessage(JavaType exception) {
-    return exception.simpleName().matches("(Runtime)?Exception")
-        || exception.methods("<init>").stream()
-            .anyMatch(each ->
-                each.owner().equals(exception.source())
-                    && each.tree()
-                        .toString()
-                        .matches("(?s).*\\((final )?String (\\w+)\\) \\{\\s*super\\(\\2\\);\\s*}"));
   }
 
   private String method(UnaryOperator<String> use) {

@@ -167,13 +167,11 @@ public final class Draft {
     return new Edit(call.endOfName() - call.name().length(), call.endOfName(), name);
   }
 
-  /** Returns the edit that removes an annotation with the space behind it. */
-  Edit remove(Node annotation) {
-    String text = source.read(annotation.file()).text();
+  /** Returns the edit that removes an annotation or a statement with the space behind it. */
+  Edit remove(Node node) {
+    String text = source.read(node.file()).text();
     return new Edit(
-        annotation.start(),
-        text.length() - text.substring(annotation.end()).stripLeading().length(),
-        "");
+        node.start(), text.length() - text.substring(node.end()).stripLeading().length(), "");
   }
 
   private static String apply(String text, int offset, List<Edit> changes) {

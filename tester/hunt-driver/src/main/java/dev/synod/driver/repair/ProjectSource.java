@@ -183,6 +183,16 @@ public final class ProjectSource {
     return all.stream();
   }
 
+  /** Returns whether any branch of a method, or of its callees, changes another system. */
+  boolean callsOut(Method method) {
+    return applications.stream()
+        .flatMap(each -> each.operations().stream())
+        .flatMap(each -> each.effects().stream())
+        .filter(Effect::isOutbound)
+        .flatMap(each -> each.scope().outward())
+        .anyMatch(each -> each.name().equals(method.title()));
+  }
+
   /** Returns whether an effect of an operation concerns a table. */
   boolean concerns(Effect effect, String table) {
     return Entity.isSameName(

@@ -66,6 +66,8 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
    */
   private boolean mayBeSavedAsCopy(ProjectSource source) {
     String id = entity.id().name();
+    boolean hasMapper =
+        source.mentions(".*/src/main/.*\\.java", "@Mapper\\b|ModelMapper|copyProperties");
     return source.callsOf("set" + Words.capital(id)).stream()
             .anyMatch(each ->
                 each.target().simpleName().equals(entity.name())
@@ -74,12 +76,15 @@ record VersionColumn(Entity entity, String table) implements SourceRepair {
             .anyMatch(each -> each.receiver().startsWith(entity.name() + ".builder()"))
         || source
             .methods()
-            .filter(each ->
-                each.annotations().has("PutMapping") || each.annotations().has("PatchMapping"))
-            .flatMap(each -> each.tree().getParameters().stream())
-            .anyMatch(each ->
-                each.getType().toString().equals(entity.name())
-                    && each.getModifiers().toString().contains("RequestBody"))
+            .flatMap(method ->
+                method.tree().getParameters().stream()
+                    .filter(each -> each.getModifiers().toString().contains("RequestBody"))
+                    .map(each -> method.owner().resolve(each.getType().toString())))
+            .anyMatch(body ->
+                body.simpleName().equals(entity.name())
+                    || (hasMapper
+                        && body.simpleName().startsWith(entity.name())
+                        && body.fields().containsKey(id)))
         || source.mentions(
             ".*/src/main/.*\\.java",
             "@ModelAttribute(\\([^)]*\\))?\\s+(@\\w+\\s+)*" + entity.name() + "\\s")

@@ -264,9 +264,8 @@ class RepairPlannerTest {
         class Errors {
           @ExceptionHandler(GoneException.class)
           @Documented("absent")
-          Reply gone(GoneException e) { return new Reply(%s); }
+          Reply gone(Exception e) { log.error("absent", e); return new Reply(%s); }
         }
-        class GoneException extends Exception { GoneException(String text) { super(text); } }
         """
             .formatted(arguments));
     return repaired(OPEN, Write.Kind.INSERT);
@@ -281,20 +280,34 @@ class RepairPlannerTest {
           e.getStatus(), e.getMessage()           | HttpStatus.CONFLICT, "The request
           410, e.getMessage()                     | 409, "The request
           HttpStatus.GONE, "Gone", e.getMessage() | HttpStatus.CONFLICT, "Conflict", "The request
-          HttpStatus.GONE, e                      | HttpStatus.CONFLICT, new GoneException("The
+          HttpStatus.GONE, e                      | HttpStatus.CONFLICT, new Exception("The
           """)
   void aConflictGetsTheErrorFormatOfTheProject(String arguments, String expected)
       throws IOException {
     assertThat(repairedWithHandler(arguments))
-        .contains("new Reply(" + expected)
-        .containsOnlyOnce("absent");
+        .contains("log.warn(\"Conflict\", e);\n  return new Reply(" + expected)
+        .containsOnlyOnce("@Documented")
+        .containsOnlyOnce("log.error");
+  }
+
+  @ParameterizedTest
+  @Large
+  @ValueSource(strings = {"NO_WALLET", "Codes.NoWallet", "\"absent\", null", "Body.gone()"})
+  void anErrorFormatWithItsOwnCodesIsDeclined(String code) {
+    assertThatThrownBy(() -> repairedWithHandler("HttpStatus.GONE, " + code))
+        .hasMessageContaining("error format of Errors");
   }
 
   @Test
   @Large
-  void anErrorFormatWithItsOwnCodesIsDeclined() {
-    assertThatThrownBy(() -> repairedWithHandler("HttpStatus.GONE, Codes.NO_WALLET"))
-        .hasMessageContaining("error format of Errors");
+  void noTransactionIncludesARemoteCallInABranchThatNoTrialTook() {
+    String members =
+        "RestTemplate rest; @PostMapping "
+            + DEPOSIT.replace(
+                "(wallet);", "(wallet); if (id < 0) rest.postForObject(URL, id, TYPE);");
+
+    assertThatThrownBy(() -> repaired(members, Write.Kind.UPDATE))
+        .hasMessageContaining("a call of another system");
   }
 
   @Test
@@ -322,6 +335,10 @@ class RepairPlannerTest {
           INSERT | @Post | @PutMapping void a() { wallets.save(new Wallet()); } @Post | without
           INSERT | @PostMapping | @Route                | has not found the code
           UPDATE | (wallet); | (wallet); if (id < 0) throw new Refusal(); | could roll back
+          INSERT | @Post | @ExceptionHandler void on(Exception e) {} @Post | no advice for all
+          UPDATE | wallets.save | wallet.pay(); if (id < 0) return; wallets.save | without saving
+          UPDATE | wallets.save | wallet.pay(); if (id > 0) { wallets.save(wallet); } a | without
+          UPDATE | (wallet); | (wallet); wallet.setName(null); | without saving
           UPDATE | void pay  | void all() { for (long id : ids) pay(id); } void pay | in a loop
           UPDATE | wallets.findById(id) | user.wallet() | through an association
           """)
@@ -340,7 +357,7 @@ class RepairPlannerTest {
       textBlock =
           """
           void put(Wallet given) { given.setId(1L); }                        | assigns the ID
-          @PutMapping("/a") void put(@RequestBody Wallet a) { wallets.save(a); } | assigns the ID
+          @PostMapping void put(@RequestBody Wallet a) { wallets.save(a); } | assigns the ID
           String sql = "update Wallet w set name = 1";                       | would not increment
           String sql = "insert into `wallet` values (1)";                    | without naming
           """)

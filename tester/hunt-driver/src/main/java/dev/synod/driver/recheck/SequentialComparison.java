@@ -190,11 +190,13 @@ final class SequentialComparison {
         added.add("table " + table.qualifiedName());
       } else if (!table.name().equals(Entry.Sequential.ARGUMENTS)) {
         columns.forEach(name -> added.add("column " + table.qualifiedName() + "." + name));
-        columns.forEach(name -> excluded.add("response." + name));
+        // A response may gain the field of a new column, but must keep the value of an old field.
+        excluded.addAll(
+            Exclusions.of(columns.stream().map(name -> "response." + name).toList())
+                .unmatched(samples));
       }
     }
     if (mayChangeKeys) {
-
       excluded.add("effect.key");
     }
     Set<String> unused = unusedTables(old, now);

@@ -1,28 +1,20 @@
 package dev.synod.driver.repair;
 
 import com.sun.source.tree.AnnotationTree;
-import com.sun.source.tree.CatchTree;
-import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
-import com.sun.source.tree.ReturnTree;
-import com.sun.source.tree.ThrowTree;
 import dev.synod.review.application.syntax.SourceType.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Makes a method transactional. */
 record AddedTransaction(Method method) implements SourceRepair {
 
   private static final String NAME = "Transactional";
-  private static final int MOST_LEVELS = 4;
+  private static final int MOST_CALLERS = 6;
 
   /** Returns the repairs after which every call of a method has a transaction. */
   static List<SourceRepair> around(Method method, ProjectSource source) {
@@ -60,19 +52,24 @@ record AddedTransaction(Method method) implements SourceRepair {
                         || isInTemplate(each)
                         || isDeclared(each.method()));
     if (!isDeclared(method) && !method.is(Modifier.PRIVATE) && !covered) {
+      Declined.when(
+          isCaughtInTransaction(method, false, source, Set.of()),
+          "a caller catches the exceptions of "
+              + method.title()
+              + " within its own transaction, which could then no longer commit");
       repairs.add(new AddedTransaction(method));
     }
     if (!repairs.isEmpty()) {
-      String outline = outline(method, source, 0);
+      WriteOrder writes = new WriteOrder(method, source);
       Declined.when(
           source.callsOut(method),
           "a transaction in " + method.title() + " would include a call of another system");
       Declined.when(
-          outline.contains("U"),
+          writes.mayDiscardChange(),
           method.title()
               + " can change an entity without saving it, and a transaction would save it");
       Declined.when(
-          outline.matches(".*W.*F.*"),
+          writes.mayFailAfterWrite(),
           method.title()
               + " throws or catches an exception after a write, which a new transaction could roll"
               + " back");
@@ -98,59 +95,21 @@ record AddedTransaction(Method method) implements SourceRepair {
   }
 
   /**
-   * Returns a W for each write of a method and its callees, and an F for each failure that they
-   * throw or catch. Code that counts failed attempts would lose its count in a transaction, on a
-   * path that no trial may take. A U stands for a change of an entity that may not be saved.
+   * Returns whether a transaction of a caller continues after an exception of a method. With {@code
+   * Transactional} on the method, that transaction could only roll back.
    */
-  private static String outline(Method method, ProjectSource source, int depth) {
-    Node node = Node.of(method);
-    Map<Integer, String> steps = new TreeMap<>();
-    Stream.concat(node.find(ThrowTree.class).stream(), node.find(CatchTree.class).stream())
-        .forEach(each -> steps.put(node.at(each).end(), "F"));
-    for (CallSite call : CallSite.in(method)) {
-      List<Method> callees = depth < MOST_LEVELS ? source.implementationsOf(call) : List.of();
-      boolean writes =
-          callees.isEmpty()
-              && (call.name().matches("(save|insert|update|batchUpdate|delete|persist|merge).*")
-                  || call.declarations().stream()
-                      .anyMatch(each -> each.annotations().has("Modifying")));
-      steps.put(
-          call.node().end(),
-          writes
-              ? "W"
-              : mayStayUnsaved(call)
-                  ? "U"
-                  : callees.stream()
-                      .map(each -> outline(each, source, depth + 1))
-                      .collect(Collectors.joining()));
-    }
-    return String.join("", steps.values());
-  }
-
-  /**
-   * Returns whether a call changes an entity in a method that saves, but not always after the call.
-   */
-  private static boolean mayStayUnsaved(CallSite change) {
-    Node node = change.node();
-    if (change.receiver().equals("this")
-        || !change.target().annotations().has("Entity")
-        || !(node.ancestors().get(1) instanceof ExpressionStatementTree)) {
-      return false;
-    }
-    List<Node> saves =
-        CallSite.in(change.method()).stream()
-            .filter(each -> each.name().startsWith("save"))
-            .map(CallSite::node)
-            .toList();
-    List<Node> exits =
-        Node.of(change.method()).find(ReturnTree.class).stream().map(node::at).toList();
-    return !saves.isEmpty()
-        && saves.stream()
-            .noneMatch(save ->
-                save.end() > node.end()
-                    && node.at(save.statement().ancestors().get(1)).contains(node)
-                    && exits.stream()
-                        .noneMatch(each -> each.end() > node.end() && each.end() < save.end()));
+  private static boolean isCaughtInTransaction(
+      Method method, boolean caught, ProjectSource source, Set<Method> visited) {
+    Set<Method> path = new HashSet<>(visited);
+    return path.add(method)
+        && path.size() <= MOST_CALLERS
+        && source.callersOf(method).stream()
+            .filter(each -> each.target().isKnown())
+            .anyMatch(each -> {
+              boolean caughtHere = caught || each.hasCatch();
+              return (caughtHere && (isDeclared(each.method()) || isInTemplate(each)))
+                  || isCaughtInTransaction(each.method(), caughtHere, source, path);
+            });
   }
 
   @Override

@@ -11,6 +11,7 @@ import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.TryTree;
 import com.sun.source.tree.VariableTree;
 import dev.synod.review.application.syntax.JavaType;
 import dev.synod.review.application.syntax.SourceType.Field;
@@ -142,6 +143,15 @@ record CallSite(Method method, ExpressionTree tree) {
       inner = each;
     }
     return loops;
+  }
+
+  /** Returns whether the call is in the block of a {@code try} with a {@code catch}. */
+  boolean hasCatch() {
+    return node().ancestors().stream()
+        .anyMatch(each ->
+            each instanceof TryTree attempt
+                && !attempt.getCatches().isEmpty()
+                && node().at(attempt.getBlock()).contains(node()));
   }
 
   /** Returns whether no branch, loop or lambda lies between an enclosing tree and the call. */

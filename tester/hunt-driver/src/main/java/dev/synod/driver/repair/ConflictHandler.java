@@ -78,9 +78,9 @@ enum ConflictHandler {
         .ifPresentOrElse(
             model -> model.addCopy("handle" + failure, exception(), message, draft),
             () -> {
+              String code = advice.tree().toString();
               Declined.when(
-                  handlers.stream()
-                      .noneMatch(each -> each.tree().toString().contains("ProblemDetail")),
+                  !code.contains("ProblemDetail") || code.contains("setPropert"),
                   "a conflict needs a response in the error format of "
                       + advice.title()
                       + ", whose handlers do more than pass on a status and a message");

@@ -36,6 +36,12 @@ record Entity(SourceType source) {
         .toList();
   }
 
+  /** Returns whether the entity declares a method, or Lombok may generate it as a setter. */
+  boolean hasMethod(String name) {
+    return !source.type().methods(name).isEmpty()
+        || fields().stream().anyMatch(each -> name.equalsIgnoreCase("set" + each.name()));
+  }
+
   Field id() {
     List<Field> ids =
         fields().stream()

@@ -48,11 +48,17 @@ record LockingRead(Lookup lookup) implements SourceRepair {
               new Draft.Edit(
                   annotation.start(), annotation.end(), "@" + each.tree().getAnnotationType()));
         });
-    if (hasOnlyLockingCallers(getter, draft)) {
+    if (!mayServeFramework(getter) && hasOnlyLockingCallers(getter, draft)) {
       edits.forEach(each -> draft.add(Node.of(getter).file(), each));
       return Optional.empty();
     }
     return Optional.of(Draft.rename(call, addCopy(getter, edits, draft)));
+  }
+
+  /** A framework may call a method that implements a library's type, as Spring Security does. */
+  private static boolean mayServeFramework(Method getter) {
+    return !getter.is(Modifier.PRIVATE)
+        && getter.owner().type().ancestors().stream().anyMatch(each -> each.source() == null);
   }
 
   /**

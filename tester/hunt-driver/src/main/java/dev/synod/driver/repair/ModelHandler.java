@@ -1,5 +1,6 @@
 package dev.synod.driver.repair;
 
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import dev.synod.review.application.syntax.Annotation;
@@ -31,7 +32,8 @@ record ModelHandler(Method method) {
   boolean isPlain() {
     if (method.arity() == 0
         || method.tree().getBody() == null
-        || !parameter().getType().toString().endsWith("Exception")) {
+        || !parameter().getType().toString().endsWith("Exception")
+        || hasSideEffect()) {
       return false;
     }
     String name = parameter().getName().toString();
@@ -56,13 +58,23 @@ record ModelHandler(Method method) {
             .find();
   }
 
+  /** Returns whether a statement changes anything but a local variable or the log. */
+  private boolean hasSideEffect() {
+    Node body = Node.of(method).at(method.tree().getBody());
+    List<String> locals =
+        body.find(VariableTree.class).stream().map(each -> each.getName() + ".").toList();
+    return body.find(ExpressionStatementTree.class).stream()
+        .anyMatch(each -> !logs(each) && locals.stream().noneMatch(each.toString()::startsWith));
+  }
+
   /** Adds the copy, which logs the exception if any handler of its class has a logger. */
   void addCopy(String name, String exception, String message, Draft draft) {
     Node node = Node.of(method);
     Node annotation = node.at(method.annotations().find("ExceptionHandler").orElseThrow().tree());
     Node type = node.at(parameter().getType());
     String handled = draft.use(method.owner(), exception);
-    Node first = node.at(method.tree().getBody().getStatements().getFirst());
+    Optional<Node> first =
+        method.tree().getBody().getStatements().stream().findFirst().map(node::at);
     List<Draft.Edit> edits =
         new ArrayList<>(
             List.of(
@@ -71,8 +83,8 @@ record ModelHandler(Method method) {
                     annotation.end(),
                     "@ExceptionHandler(" + handled + ".class)"),
                 draft.rename(method, name),
-                new Draft.Edit(type.start(), type.end(), handled),
-                new Draft.Edit(first.start(), first.start(), "\0")));
+                new Draft.Edit(type.start(), type.end(), handled)));
+    first.ifPresent(each -> edits.add(new Draft.Edit(each.start(), each.start(), "\0")));
     Stream.<Tree>concat(
             method.tree().getModifiers().getAnnotations().stream()
                 .filter(each ->
@@ -91,7 +103,7 @@ record ModelHandler(Method method) {
                     + ".warn(\"Conflict\", "
                     + parameter().getName()
                     + ");\n"
-                    + draft.source.indentOf(first))
+                    + first.map(draft.source::indentOf).orElse(""))
             .orElse("");
     draft.insertAfter(
         node,

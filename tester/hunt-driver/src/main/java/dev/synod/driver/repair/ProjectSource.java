@@ -157,12 +157,12 @@ public final class ProjectSource {
                 + "\\(");
   }
 
+  Stream<Entity> entities() {
+    return types().filter(each -> each.annotations().has("Entity")).map(Entity::new);
+  }
+
   Optional<Entity> entityOf(String table) {
-    return types()
-        .filter(each -> each.annotations().has("Entity"))
-        .map(Entity::new)
-        .filter(each -> each.isStoredIn(table))
-        .findFirst();
+    return entities().filter(each -> each.isStoredIn(table)).findFirst();
   }
 
   /**

@@ -119,6 +119,32 @@ class RecheckTest {
 
   @Test
   @Large
+  void aNewColumnExcusesOnlyANewFieldOfTheResponse() {
+    List<Entry.Sequential> now =
+        List.of(withField(deposit(0, 100, 200, "seats_left"), Map.of("seatsLeft", Value.of(5))));
+
+    assertThat(
+            Stream.of(Map.<String, Value>of(), Map.of("seatsLeft", Value.of(4)))
+                .map(old ->
+                    new SequentialComparison(Exclusions.NONE, false)
+                        .compare(List.of(withField(deposit(0, 100, 200), old)), now)
+                        .result()))
+        .containsExactly(Recheck.Result.FIXED, Recheck.Result.NOT_FIXED);
+  }
+
+  private static Entry.Sequential withField(Entry.Sequential call, Map<String, Value> fields) {
+    Outcome old = call.samples().getFirst();
+    Reply ok = Reply.of(200, "");
+    Reply reply =
+        new Reply(ok.kind(), ok.status(), ok.headers(), new Value.Fields(fields), ok.exception());
+    return new Entry.Sequential(
+        call.trial(),
+        call.calls(),
+        List.of(new Outcome(old.before(), old.after(), Map.of("call 1", reply), List.of())));
+  }
+
+  @Test
+  @Large
   void onlyAServerErrorMayBecomeAConflict() {
     List<Entry.Sequential> now = List.of(deposit(0, 100, 409));
 

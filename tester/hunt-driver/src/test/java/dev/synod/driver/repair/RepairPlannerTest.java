@@ -92,6 +92,7 @@ class RepairPlannerTest {
           """);
 
   @TempDir private Path root;
+  private String supertypes = "";
 
   private void write(String name, String text) throws IOException {
     Path file = root.resolve("my bank/src/" + name);
@@ -102,13 +103,15 @@ class RepairPlannerTest {
   private Draft draft(String members, Write.Kind kind, RepairPlanner.Strategy strategy)
       throws IOException {
     String code =
-        "package bank;\n@SpringBootApplication @RestController\nclass Bank {\n  Wallets wallets;\n"
+        "package bank;\n@SpringBootApplication @RestController\nclass Bank"
+            + supertypes
+            + " {\n  Wallets wallets;\n"
             + members.indent(2)
             + "}";
     write("main/java/bank/Bank.java", members.contains("\r") ? code.replace("\n", "\r\n") : code);
     write("main/java/bank/Wallet.java", ENTITY);
     write("main/java/bank/Wallets.java", REPOSITORY);
-    ProjectCopy copy = ProjectCopy.of(root.resolve("my bank"), root.resolve("copy"));
+    ProjectCopy copy = ProjectCopy.of(root.resolve("my bank"), root.resolve("copy" + supertypes));
     ProjectSource source =
         new ProjectSource(
             copy.root(),
@@ -192,6 +195,45 @@ class RepairPlannerTest {
 
   @Test
   @Large
+  void aGetterThatAFrameworkMayCallIsCopied() throws IOException {
+    String members =
+        DEPOSIT.replace("wallets.findById(id).orElseThrow()", "find(id)")
+            + "public Wallet find(long id) { return wallets.findById(id).get(); } // read 2\n";
+
+    assertThat(repaired(members, Write.Kind.UPDATE)).doesNotContain("findForUpdate");
+    supertypes = " implements UserDetailsService";
+    assertThat(repaired(members, Write.Kind.UPDATE))
+        .contains("= findForUpdate(id)", "return wallets.findById(id)");
+  }
+
+  @Test
+  @Large
+  void aTransactionThatWouldRollBackACallerIsDeclined() throws IOException {
+    write(
+        "main/java/bank/Billing.java",
+        """
+        package bank;
+        class Billing {
+          Bank bank;
+          @Transactional void bill() { try { collect(); } catch (Refusal e) { remind(); } }
+          private void collect() { bank.pay(1); }
+        }
+        """);
+
+    assertThatThrownBy(() -> repaired(DEPOSIT, Write.Kind.UPDATE))
+        .hasMessageContaining("could then no longer commit");
+  }
+
+  @Test
+  @Large
+  void aResponseThatIsFilledAfterTheSaveIsNoChangeOfAnEntity() throws IOException {
+    String members = DEPOSIT.replace("(wallet);", "(wallet); var a = new View(); a.setName(null);");
+
+    assertThat(repaired(members, Write.Kind.UPDATE)).contains("@Transactional");
+  }
+
+  @Test
+  @Large
   void aStubbedFinderIsKept() throws IOException {
     write("test/java/BankTest.java", "class BankTest { @Mock Wallets all; { all.findById(1L); } }");
 
@@ -257,6 +299,12 @@ class RepairPlannerTest {
   }
 
   private String repairedWithHandler(String arguments) throws IOException {
+    return repairedBeside(
+        "Reply gone(Exception e) { log.error(\"absent\", e); return new Reply(%s); }"
+            .formatted(arguments));
+  }
+
+  private String repairedBeside(String handler) throws IOException {
     write(
         "main/java/bank/Errors.java",
         """
@@ -264,11 +312,30 @@ class RepairPlannerTest {
         class Errors {
           @ExceptionHandler(GoneException.class)
           @Documented("absent")
-          Reply gone(Exception e) { log.error("absent", e); return new Reply(%s); }
+          %s
         }
         """
-            .formatted(arguments));
+            .formatted(handler));
     return repaired(OPEN, Write.Kind.INSERT);
+  }
+
+  @Test
+  @Large
+  void anEmptyHandlerIsCopied() throws IOException {
+    assertThat(repairedBeside("@ResponseStatus(HttpStatus.GONE) void gone(Exception e) {}"))
+        .contains("@ResponseStatus(HttpStatus.CONFLICT) void handleDataIntegrityViolation(");
+  }
+
+  @ParameterizedTest
+  @Large
+  @ValueSource(
+      strings = {
+        "failures.count(); return new Reply(HttpStatus.GONE);",
+        "var p = ProblemDetail.forStatus(410); p.setProperty(\"code\", NO_WALLET); return p;"
+      })
+  void aHandlerThatDoesMoreThanRespondIsNotCopied(String body) {
+    assertThatThrownBy(() -> repairedBeside("Object gone(Exception e) { " + body + " }"))
+        .hasMessageContaining("error format of Errors");
   }
 
   @ParameterizedTest
@@ -339,6 +406,10 @@ class RepairPlannerTest {
           UPDATE | wallets.save | wallet.pay(); if (id < 0) return; wallets.save | without saving
           UPDATE | wallets.save | wallet.pay(); if (id > 0) { wallets.save(wallet); } a | without
           UPDATE | (wallet); | (wallet); wallet.setName(null); | without saving
+          UPDATE | (wallet); | (wallet); var same = wallet; same.setName(null); | without saving
+          UPDATE | (wallet); | (wallet); all.forEach(w -> { w.setName(null); }); | without saving
+          UPDATE | (wallet); | (wallet); b(wallet); } void b(Wallet w) { w.pay(); | without saving
+          UPDATE | (wallet); | (wallet); codes.find(id).orElseThrow(); | could roll back
           UPDATE | void pay  | void all() { for (long id : ids) pay(id); } void pay | in a loop
           UPDATE | wallets.findById(id) | user.wallet() | through an association
           """)

@@ -1,0 +1,119 @@
+package dev.synod.driver.repair;
+
+import com.sun.source.tree.CatchTree;
+import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.ReturnTree;
+import com.sun.source.tree.ThrowTree;
+import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The order of changes, writes and failures in a method and its callees. A new transaction changes
+ * the result of some orders, on paths that no trial may take.
+ *
+ * @param depth the number of calls between the method and the start of the transaction
+ */
+record WriteOrder(Method method, ProjectSource source, int depth) {
+
+  private static final int MOST_LEVELS = 4;
+
+  private enum Step {
+    WRITE,
+    FAILURE
+  }
+
+  WriteOrder(Method method, ProjectSource source) {
+    this(method, source, 0);
+  }
+
+  /** Returns whether a failure follows a write, as in code that counts failed attempts. */
+  boolean mayFailAfterWrite() {
+    return steps().stream().dropWhile(each -> each != Step.WRITE).anyMatch(Step.FAILURE::equals);
+  }
+
+  private List<Step> steps() {
+    Node node = Node.of(method);
+    Map<Integer, List<Step>> steps = new TreeMap<>();
+    Stream.concat(node.find(ThrowTree.class).stream(), node.find(CatchTree.class).stream())
+        .forEach(each -> steps.put(node.at(each).end(), List.of(Step.FAILURE)));
+    CallSite.in(method).forEach(each -> steps.put(each.node().end(), stepsOf(each)));
+    return steps.values().stream().flatMap(List::stream).toList();
+  }
+
+  private List<Step> stepsOf(CallSite call) {
+    List<WriteOrder> callees = calleesOf(call);
+    if (!callees.isEmpty()) {
+      return callees.stream().flatMap(each -> each.steps().stream()).toList();
+    }
+    if (call.name().equals("orElseThrow") || call.receiver().equals("Assert")) {
+      return List.of(Step.FAILURE);
+    }
+    return call.name().matches("(save|insert|update|batchUpdate|delete|persist|merge).*")
+            || call.declarations().stream().anyMatch(each -> each.annotations().has("Modifying"))
+        ? List.of(Step.WRITE)
+        : List.of();
+  }
+
+  /** Returns whether a method that saves changes an entity, and does not always save afterward. */
+  boolean mayDiscardChange() {
+    List<CallSite> calls = CallSite.in(method);
+    List<Node> saves = calls.stream().filter(this::saves).map(CallSite::node).toList();
+    return calls.stream()
+        .anyMatch(each ->
+            (!saves.isEmpty()
+                    && changesEntity(each)
+                    && saves.stream().noneMatch(save -> alwaysFollows(save, each.node())))
+                || calleesOf(each).stream().anyMatch(WriteOrder::mayDiscardChange));
+  }
+
+  private boolean alwaysFollows(Node save, Node change) {
+    return save.end() > change.end()
+        && change.at(save.statement().ancestors().get(1)).contains(change)
+        && Node.of(method).find(ReturnTree.class).stream()
+            .map(change::at)
+            .noneMatch(exit -> exit.end() > change.end() && exit.end() < save.end());
+  }
+
+  private boolean saves(CallSite call) {
+    return call.name().startsWith("save")
+        || calleesOf(call).stream()
+            .anyMatch(callee -> CallSite.in(callee.method).stream().anyMatch(callee::saves));
+  }
+
+  /** The change of a callee counts as that of the call, unless the callee saves or commits. */
+  private boolean changesEntity(CallSite call) {
+    return (call.node().ancestors().get(1) instanceof ExpressionStatementTree
+            && mayTargetEntity(call))
+        || (!saves(call)
+            && calleesOf(call).stream()
+                .filter(callee -> !AddedTransaction.isDeclared(callee.method))
+                .anyMatch(callee ->
+                    CallSite.in(callee.method).stream()
+                        .anyMatch(each -> !createsReceiver(each) && callee.changesEntity(each))));
+  }
+
+  /** A chain of calls, a {@code var} and the parameter of a lambda have no declared type. */
+  private boolean mayTargetEntity(CallSite call) {
+    return call.target().isKnown()
+        ? !call.receiver().equals("this") && call.target().annotations().has("Entity")
+        : !createsReceiver(call) && source.entities().anyMatch(each -> each.hasMethod(call.name()));
+  }
+
+  private static boolean createsReceiver(CallSite call) {
+    return call.variable(call.receiver())
+        .filter(each -> each.getInitializer() instanceof NewClassTree)
+        .isPresent();
+  }
+
+  private List<WriteOrder> calleesOf(CallSite call) {
+    return depth < MOST_LEVELS
+        ? source.implementationsOf(call).stream()
+            .map(each -> new WriteOrder(each, source, depth + 1))
+            .toList()
+        : List.of();
+  }
+}

@@ -29,11 +29,12 @@ final class GroupedHelp {
 
   static final List<Group> PROVE_OPTIONS =
       List.of(
-          new Group("Any target", "--seeds --first-seed --faults --workers --baseline --format -o"),
+          new Group("Any target", "--seeds --first-seed --workers --format -o"),
           new Group("Replaying one run", "--seed --keep --random-stream"),
           new Group("Designs", "--class --services-only"),
           new Group("Patterns", "--store"),
-          new Group("Patterns and protocols", "--time-limit --new-seeds --mutant"),
+          new Group("Patterns and protocols", "--time-limit --new-seeds --mutant --baseline"),
+          new Group("Protocols and designs", "--faults"),
           new Group(
               "Protocols",
               "--nodes --guarantee --set --jar --mutations --mutant-timeout"

@@ -4,6 +4,7 @@ import dev.synod.core.fault.Advice;
 import dev.synod.core.fault.Fact;
 import dev.synod.core.fault.FaultKind;
 import dev.synod.junit.diagnosis.Account;
+import dev.synod.junit.hunt.call.ListenerCall;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Place;
@@ -32,6 +33,10 @@ final class Alarms {
       "two instances that start the job do more than one run does";
   private static final Account.Cause REPEATED_JOB =
       new Account.Cause(Advice.of(FaultKind.JOB_ON_EVERY_REPLICA, Fact.JOB), TWO_RUNS + ".");
+  private static final Account.Cause REPEATED_MESSAGE =
+      new Account.Cause(
+          Advice.of(FaultKind.CONSUMER_NOT_IDEMPOTENT, Fact.LISTENER),
+          "The listener was called twice with one message, which took effect both times.");
 
   private final Script script;
   private final SchemaGaps gaps;
@@ -51,6 +56,12 @@ final class Alarms {
     Account account = evidence.account();
     boolean repeatsJob = script.isOneOccurrence() && symptom == Symptom.REPEATED_REQUEST;
     Account.Cause cause = repeatsJob ? REPEATED_JOB : causeOf(symptom, account);
+    // The trace of direct calls has no delivery from which the diagnosis could tell the cause.
+    if (cause == null
+        && symptom == Symptom.REPEATED_REQUEST
+        && script.host().call() instanceof ListenerCall) {
+      cause = REPEATED_MESSAGE;
+    }
     String ofCalls =
         script.doubt().isEmpty() ? HarmlessCauses.of(script, evidence).orElse("") : script.doubt();
     String doubt = ofCalls.isEmpty() ? gaps.doubt(evidence).orElse("") : ofCalls;

@@ -24,7 +24,9 @@ import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -48,6 +51,9 @@ final class Explorer {
 
   /** Another arrangement may do better. */
   private record Unfit(String reason) implements Attempt {}
+
+  /** Another arrangement may show more, because one of the calls changes nothing in this one. */
+  private record Postponed() implements Attempt {}
 
   private record Impossible(String reason) implements Attempt {}
 
@@ -100,14 +106,16 @@ final class Explorer {
   /** Tries the arrangements in turn, with or without the constraints of the migrations. */
   private Optional<Candidate> make(Candidate candidate, List<Candidate> next, boolean constrained) {
     String reason = "";
-    for (Supplier<Script> arrangement : candidate.arrangements()) {
+    Deque<Supplier<Script>> open = new ArrayDeque<>(candidate.arrangements());
+    for (int unseen = open.size(); !open.isEmpty(); unseen--) {
       Script script;
       try {
-        script = arrangement.get();
+        script = open.removeFirst().get();
       } catch (Uncopyable immovable) {
         continue;
       }
-      switch (attempt(script, next, constrained)) {
+      switch (attempt(script, next, constrained, unseen > 0 && !open.isEmpty())) {
+        case Postponed postponed -> open.addLast(() -> script);
         case Made made -> {
           return report(candidate, script, made);
         }
@@ -171,7 +179,8 @@ final class Explorer {
     return settled ? Optional.empty() : candidate.onTwoInstances(script, mayDiffer);
   }
 
-  private Attempt attempt(Script script, List<Candidate> next, boolean constrained) {
+  private Attempt attempt(
+      Script script, List<Candidate> next, boolean constrained, boolean mayPostpone) {
     Premises premises = constrained ? underMigrations : underTestSchema;
     Optional<String> known = premises.refusal(script);
     if (known.isPresent()) {
@@ -182,10 +191,18 @@ final class Explorer {
       MigratedSchema schema = migrations();
       return application.with(
           script.host().before(),
-          stage ->
-              constrained
-                  ? schema.enforce(gaps -> attemptIsolated(script, next, stage, premises, gaps))
-                  : attemptIsolated(script, next, stage, premises, schema.unenforced()));
+          stage -> {
+            Function<SchemaGaps, Attempt> inSchema =
+                gaps ->
+                    attemptIsolated(
+                        script,
+                        () -> {
+                          premises.probe(script, next, stage);
+                          return unmetPremise(script, premises, mayPostpone)
+                              .orElseGet(() -> simulate(script, stage, gaps));
+                        });
+            return constrained ? schema.enforce(inSchema) : inSchema.apply(schema.unenforced());
+          });
     } catch (Obstacle.Met met) {
       return new Impossible(met.obstacle().reason());
     } catch (RuntimeException | AssertionError | LinkageError failure) {
@@ -195,11 +212,20 @@ final class Explorer {
     }
   }
 
+  private static Optional<Attempt> unmetPremise(
+      Script script, Premises premises, boolean mayPostpone) {
+    if (!premises.hold(script)) {
+      return Optional.of(premises.refusal(script).<Attempt>map(Unfit::new).orElseGet(Late::new));
+    }
+    return mayPostpone && premises.hasIdleWriter(script)
+        ? Optional.of(new Postponed())
+        : Optional.empty();
+  }
+
   /** Adds the caveats that hold whether or not the trial has found something. */
-  private Attempt attemptIsolated(
-      Script script, List<Candidate> next, Stage stage, Premises premises, SchemaGaps gaps) {
+  private Attempt attemptIsolated(Script script, Supplier<Attempt> work) {
     try (Isolation isolation = Isolation.begin()) {
-      Attempt attempt = attempt(script, next, stage, premises, gaps);
+      Attempt attempt = work.get();
       if (!(attempt instanceof Made made)) {
         return attempt;
       }
@@ -229,12 +255,7 @@ final class Explorer {
     }
   }
 
-  private Attempt attempt(
-      Script script, List<Candidate> next, Stage stage, Premises premises, SchemaGaps gaps) {
-    premises.probe(script, next, stage);
-    if (!premises.hold(script)) {
-      return premises.refusal(script).<Attempt>map(Unfit::new).orElseGet(Late::new);
-    }
+  private Attempt simulate(Script script, Stage stage, SchemaGaps gaps) {
     Performance performance = new Performance(script, context, campaign.ignored(script.trial()));
     Simulation simulation =
         Simulation.seeds(script.seeds())

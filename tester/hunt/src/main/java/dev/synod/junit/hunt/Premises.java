@@ -4,16 +4,19 @@ import dev.synod.junit.hunt.call.Call;
 import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Script;
 import dev.synod.junit.outcome.Reply;
+import dev.synod.junit.run.RunThreads;
 import dev.synod.junit.spring.Stage;
 import dev.synod.junit.spring.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 
@@ -33,6 +36,7 @@ final class Premises {
   private final ApplicationContext context;
   private final IdentityHashMap<Call, Integer> numbers = new IdentityHashMap<>();
   private final Map<Premise, Optional<String>> refusals = new HashMap<>();
+  private final Set<Premise> withoutChange = new HashSet<>();
 
   Premises(Campaign campaign, ApplicationContext context) {
     this.campaign = campaign;
@@ -49,6 +53,16 @@ final class Premises {
   /** Whether all premises of a script are known to hold. */
   boolean hold(Script script) {
     return unknown(Stream.of(script)).isEmpty() && refusal(script).isEmpty();
+  }
+
+  /**
+   * Returns whether one of two calls that have modified the same row changes nothing in the state
+   * of their race, as when it refuses with status 200. Such a race cannot lose an update.
+   */
+  boolean hasIdleWriter(Script script) {
+    return !script.host().rows().overlapWith(script.sources().getLast().rows()).rows().isEmpty()
+        && script.premises().stream()
+            .anyMatch(calls -> withoutChange.contains(premise(script, calls)));
   }
 
   /**
@@ -83,9 +97,12 @@ final class Premises {
     probes.forEach((premise, probe) -> {
       Performance performance =
           new Performance(probe.script(), context, campaign.ignored(probe.script().trial()));
-      bodies.add((run, instances) ->
-          replies.put(
-              premise, performance.inSequence(probe.calls(), run, instances.get(instance))));
+      bodies.add((run, instances) -> {
+        replies.put(premise, performance.inSequence(probe.calls(), run, instances.get(instance)));
+        if (!Objects.requireNonNull(RunThreads.current()).steps().hasChanged()) {
+          withoutChange.add(premise);
+        }
+      });
     });
     List<Optional<String>> failures = stage.runEach(instance, bodies, campaign::isOver);
     List<Premise> premises = List.copyOf(probes.keySet());

@@ -1,0 +1,76 @@
+package dev.synod.repairs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.driver.report.Report;
+import dev.synod.driver.report.ReportJson;
+import dev.synod.junit.hunt.result.Alarm;
+import dev.synod.junit.hunt.result.Entry;
+import dev.synod.testing.Integration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+
+/** Reviews and hunts one project on PostgreSQL, whose faults the usual trials would not show. */
+@Integration
+@Timeout(value = 1, unit = TimeUnit.HOURS)
+class IndirectTrialsTest {
+
+  /** The broker cannot deliver a record without a JSON converter, and a refusal has status 200. */
+  private static final String DESK =
+      """
+      sql: insert into wallet values ('ann', 0);
+      record Paid(String eventId, String item) {}
+      @KafkaListener(topics = "paid") @Transactional void onPaid(Paid event) {
+        jdbc.update("insert into sale (item) values (?)", event.item());
+      }
+      @PostMapping("/credits") void credit() {
+        jdbc.update("update wallet set balance = balance + 5 where customer = 'ann'");
+      }
+      @PostMapping("/debits") String debit() {
+        int old = jdbc.queryForObject("select balance from wallet where customer = 'ann'", int.class);
+        if (old < 5) return "refused";
+        jdbc.update("update wallet set balance = ? where customer = 'ann'", old - 5);
+        return "done";
+      }
+      test: desk.onPaid(new Desk.Paid("e1", "hat")); post("/credits"); post("/debits");
+      """;
+
+  private static Report report;
+
+  @BeforeAll
+  static void hunt() throws IOException, InterruptedException {
+    Path root = RepairsTest.newDirectory();
+    ShopProject project = ShopProject.of(DESK, root.resolve("desk"));
+    ProjectHunts.run(List.of(project), Files.createDirectory(root.resolve("target")));
+    report = ProjectHunts.reportOf(project);
+  }
+
+  @Test
+  void directCallsOfAListenerConfirmItsRepeatedEffect() {
+    JsonNode json = ReportJson.of(report, report.outcome(true));
+
+    assertThat(json.get("suspicions").valueStream().map(each -> each.get("status").asString()))
+        .containsOnly("confirmed");
+    assertThat(json.get("findings").valueStream())
+        .filteredOn(each -> each.get("fault").asString().endsWith(":consumer-not-idempotent"))
+        .singleElement()
+        .satisfies(each -> assertThat(each.get("message").asString()).contains("called twice"));
+  }
+
+  @Test
+  void twoWritersOfARowRaceInAStateInWhichBothWrite() {
+    assertThat(report.result().all(Entry.Tried.class))
+        .filteredOn(
+            each -> each.trial().operations().containsAll(List.of("POST /credits", "POST /debits")))
+        .flatMap(Entry.Tried::alarms)
+        .extracting(Alarm::certainty)
+        .contains(Alarm.Certainty.FINDING);
+  }
+}

@@ -199,6 +199,11 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
     return several
         ? "%s locks all rows of %s that its query returns, so their writers wait for its commit."
             .formatted(use().method().title(), table)
-        : "Requests that change the same row of " + table + " now wait for each other's commit.";
+        : "Requests that change the same row of "
+            + table
+            + " now wait for each other's commit."
+            + (query().name().equals("findById")
+                ? ""
+                : " Without an index for the query, MySQL and MariaDB lock the whole table.");
   }
 }

@@ -32,7 +32,7 @@ record ModelHandler(Method method) {
   boolean isPlain() {
     if (method.arity() == 0
         || method.tree().getBody() == null
-        || !parameter().getType().toString().endsWith("Exception")
+        || !takesException()
         || hasSideEffect()) {
       return false;
     }
@@ -58,6 +58,16 @@ record ModelHandler(Method method) {
             .find();
   }
 
+  /** The name of a handled class need not end with Exception. */
+  private boolean takesException() {
+    String type = parameter().getType().toString();
+    return type.endsWith("Exception") || annotation().values("value", "exception").contains(type);
+  }
+
+  private Annotation annotation() {
+    return method.annotations().find("ExceptionHandler").orElseThrow();
+  }
+
   /** Returns whether a statement changes anything but a local variable or the log. */
   private boolean hasSideEffect() {
     Node body = Node.of(method).at(method.tree().getBody());
@@ -70,7 +80,7 @@ record ModelHandler(Method method) {
   /** Adds the copy, which logs the exception if any handler of its class has a logger. */
   void addCopy(String name, String exception, String message, Draft draft) {
     Node node = Node.of(method);
-    Node annotation = node.at(method.annotations().find("ExceptionHandler").orElseThrow().tree());
+    Node annotation = node.at(annotation().tree());
     Node type = node.at(parameter().getType());
     String handled = draft.use(method.owner(), exception);
     Optional<Node> first =

@@ -49,7 +49,9 @@ record WriteOrder(Method method, ProjectSource source, int depth) {
     if (!callees.isEmpty()) {
       return callees.stream().flatMap(each -> each.steps().stream()).toList();
     }
-    if (call.name().equals("orElseThrow") || call.receiver().equals("Assert")) {
+    // Without an exception of the project's choice, orElseThrow states that a row exists.
+    if ((call.name().equals("orElseThrow") && !call.arguments().isEmpty())
+        || call.receiver().equals("Assert")) {
       return List.of(Step.FAILURE);
     }
     return call.name().matches("(save|insert|update|batchUpdate|delete|persist|merge).*")

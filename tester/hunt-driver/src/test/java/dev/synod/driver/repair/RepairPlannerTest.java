@@ -227,7 +227,8 @@ class RepairPlannerTest {
   @Test
   @Large
   void aResponseThatIsFilledAfterTheSaveIsNoChangeOfAnEntity() throws IOException {
-    String members = DEPOSIT.replace("(wallet);", "(wallet); var a = new View(); a.setName(null);");
+    String members =
+        DEPOSIT.replace("(wallet);", "(wallet); var a = new View(); a.setName(b.orElseThrow());");
 
     assertThat(repaired(members, Write.Kind.UPDATE)).contains("@Transactional");
   }
@@ -310,7 +311,7 @@ class RepairPlannerTest {
         """
         @RestControllerAdvice
         class Errors {
-          @ExceptionHandler(GoneException.class)
+          @ExceptionHandler(WalletGone.class)
           @Documented("absent")
           %s
         }
@@ -322,7 +323,7 @@ class RepairPlannerTest {
   @Test
   @Large
   void anEmptyHandlerIsCopied() throws IOException {
-    assertThat(repairedBeside("@ResponseStatus(HttpStatus.GONE) void gone(Exception e) {}"))
+    assertThat(repairedBeside("@ResponseStatus(HttpStatus.GONE) void gone(WalletGone e) {}"))
         .contains("@ResponseStatus(HttpStatus.CONFLICT) void handleDataIntegrityViolation(");
   }
 
@@ -409,7 +410,7 @@ class RepairPlannerTest {
           UPDATE | (wallet); | (wallet); var same = wallet; same.setName(null); | without saving
           UPDATE | (wallet); | (wallet); all.forEach(w -> { w.setName(null); }); | without saving
           UPDATE | (wallet); | (wallet); b(wallet); } void b(Wallet w) { w.pay(); | without saving
-          UPDATE | (wallet); | (wallet); codes.find(id).orElseThrow(); | could roll back
+          UPDATE | (wallet); | (wallet); codes.find(id).orElseThrow(Refusal::new); | could roll back
           UPDATE | void pay  | void all() { for (long id : ids) pay(id); } void pay | in a loop
           UPDATE | wallets.findById(id) | user.wallet() | through an association
           """)

@@ -83,7 +83,8 @@ enum ConflictHandler {
                   !code.contains("ProblemDetail") || code.contains("setPropert"),
                   "a conflict needs a response in the error format of "
                       + advice.title()
-                      + ", whose handlers do more than pass on a status and a message");
+                      + ", and Synod has found no handler there that needs only another status and"
+                      + " message");
               draft.addMember(advice, method(type -> draft.use(advice, type)));
             });
   }

@@ -1,6 +1,7 @@
 package dev.synod.driver.repair;
 
 import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.ImportTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import dev.synod.review.application.syntax.Annotation;
@@ -20,6 +21,9 @@ record ModelHandler(Method method) {
 
   private static final Pattern CONFLICT = Pattern.compile("HttpStatus\\.CONFLICT|\\b409\\b");
   private static final Pattern LOGGING = Pattern.compile("(?is)(log|logger)\\.\\w+\\(.*");
+
+  private static final Pattern BARE_CONSTANT =
+      Pattern.compile("(?<=[(,=]\\s{0,80})[A-Z][A-Z_]+(?=\\s*[,);]|\\.value\\()");
 
   /** A literal or a constant may be the code of the original error. */
   private static final String CONSTANT = "\"|\\b\\d|\\b[A-Z][A-Z_\\d]{2,}\\b|\\.[A-Z]\\w*[,);]";
@@ -118,7 +122,8 @@ record ModelHandler(Method method) {
     draft.insertAfter(
         node,
         Pattern.compile("(?<!\\.)HttpStatus(?=\\.CONFLICT)")
-            .matcher(toConflict(draft.copyOf(node, edits), '"' + message + '"'))
+            .matcher(
+                toConflict(withQualifiedStatus(draft.copyOf(node, edits)), '"' + message + '"'))
             .replaceAll(any -> draft.use(method.owner(), ConflictHandler.STATUS))
             .replace("\0", logging));
   }
@@ -129,8 +134,31 @@ record ModelHandler(Method method) {
             method.annotations().find("ResponseStatus").map(Annotation::tree).stream(),
             method.tree().getBody().getStatements().stream())
         .filter(each -> !logs(each))
-        .map(Tree::toString)
+        .map(each -> withQualifiedStatus(each.toString()))
         .collect(Collectors.joining("\n"));
+  }
+
+  /** Puts the class before each status that the file imports statically. */
+  private String withQualifiedStatus(String code) {
+    List<String> imported =
+        method.owner().file().unit().getImports().stream()
+            .filter(ImportTree::isStatic)
+            .map(each -> each.getQualifiedIdentifier().toString())
+            .toList();
+    List<String> wildcards = imported.stream().filter(each -> each.endsWith("*")).toList();
+    return BARE_CONSTANT
+        .matcher(code)
+        .replaceAll(name -> {
+          String source =
+              imported.stream()
+                  .filter(each -> each.endsWith("." + name.group()))
+                  .findFirst()
+                  .orElse(wildcards.size() == 1 ? wildcards.getFirst() : "");
+          return source.startsWith(ConflictHandler.STATUS + ".")
+                  && !method.owner().type().fields().containsKey(name.group())
+              ? "HttpStatus.$0"
+              : "$0";
+        });
   }
 
   private static boolean logs(Tree code) {

@@ -309,6 +309,8 @@ class RepairPlannerTest {
     write(
         "main/java/bank/Errors.java",
         """
+        import static bank.Codes.NO_WALLET;
+        import static org.springframework.http.HttpStatus.*;
         @RestControllerAdvice
         class Errors {
           @ExceptionHandler(WalletGone.class)
@@ -346,6 +348,7 @@ class RepairPlannerTest {
       textBlock =
           """
           e.getStatus(), e.getMessage()           | HttpStatus.CONFLICT, "The request
+          GONE, e.getMessage()                    | HttpStatus.CONFLICT, "The request
           410, e.getMessage()                     | 409, "The request
           HttpStatus.GONE, "Gone", e.getMessage() | HttpStatus.CONFLICT, "Conflict", "The request
           HttpStatus.GONE, e                      | HttpStatus.CONFLICT, new Exception("The

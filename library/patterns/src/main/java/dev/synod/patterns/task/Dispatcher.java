@@ -10,7 +10,6 @@ import dev.synod.patterns.lease.Backoff;
 import dev.synod.patterns.observation.TaskEvent;
 import dev.synod.patterns.queue.Dispatch;
 import dev.synod.patterns.queue.Lane;
-import dev.synod.patterns.queue.Outlook;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.store.StoreException;
@@ -50,7 +49,7 @@ final class Dispatcher {
   private final Lookout lookout;
   private final TransactionPermits permits;
   private final Lookout.Watcher watcher;
-  private final AtomicReference<@Nullable Outlook> outlook = new AtomicReference<>();
+  private final AtomicReference<Lookout.@Nullable News> outlook = new AtomicReference<>();
 
   private List<Lane> served = List.of();
   private Host.@Nullable Task thread;
@@ -123,7 +122,7 @@ final class Dispatcher {
     }
   }
 
-  private void tellOf(Outlook news) {
+  private void tellOf(Lookout.News news) {
     outlook.set(news);
     wake.raise();
   }
@@ -245,23 +244,44 @@ final class Dispatcher {
     if (stopping) {
       return;
     }
-    lookout.lookIfDue(watcher, runtime.store(), host.nanoTime());
-    Outlook news = outlook.getAndSet(null);
+    long asked = host.nanoTime();
+    lookout.lookIfDue(watcher, runtime.store(), asked, haveLeasesEnded(asked));
+    Lookout.News news = outlook.getAndSet(null);
     boolean expired = lookout.dueAt(watcher).isEmpty();
     if (news != null) {
       long now = host.nanoTime();
-      news.nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
-      // An outlook shows the leases that have ended, so the next one can wait for a further lease.
-      if (now - workAt >= watcher.intervalNanos()) {
-        workAt = now + delivery.options().lease().toNanos();
+      news.outlook().nextDue().ifPresent(due -> searchAt = earliest(searchAt, now + due.toNanos()));
+      if (now - searchAt < 0) {
+        followLeases(news, now);
       }
-      workAt = earliest(workAt, searchAt);
+      workAt = earliest(searchAt, leasesEndAt.orElse(searchAt));
       Duration retention = delivery.options().retention();
-      expired = news.oldestFinished().filter(age -> age.compareTo(retention) >= 0).isPresent();
+      expired =
+          news.outlook().oldestFinished().filter(age -> age.compareTo(retention) >= 0).isPresent();
     }
     if (expired) {
       cleanUp.startIfDue();
     }
+  }
+
+  /**
+   * An outlook shows only the leases that have ended, so one more look follows the others. That
+   * look schedules no further one, because the queues would otherwise wake each other forever.
+   */
+  private void followLeases(Lookout.News news, long now) {
+    if (!news.followsLease()) {
+      leasesEndAt = leaseEndFrom(now);
+    } else if (haveLeasesEnded(now)) {
+      leasesEndAt = OptionalLong.empty();
+    }
+  }
+
+  private boolean haveLeasesEnded(long now) {
+    return leasesEndAt.isPresent() && now - leasesEndAt.getAsLong() >= 0;
+  }
+
+  private OptionalLong leaseEndFrom(long now) {
+    return OptionalLong.of(now + delivery.options().lease().toNanos() + watcher.intervalNanos());
   }
 
   private void poll() throws InterruptedException {
@@ -334,11 +354,7 @@ final class Dispatcher {
     boolean sawAll = request.from() == 0 && response.claimed().size() < request.limit();
     workAt = sawAll ? now + response.nextDue().map(Duration::toNanos).orElse(IDLE_NANOS) : searchAt;
     // A store need not report the end of another worker's lease, so one more search follows it.
-    boolean leasesEnded = leasesEndAt.isPresent() && sent - leasesEndAt.getAsLong() >= 0;
-    leasesEndAt =
-        leasesEnded
-            ? OptionalLong.empty()
-            : OptionalLong.of(now + request.lease().toNanos() + interval);
+    leasesEndAt = haveLeasesEnded(sent) ? OptionalLong.empty() : leaseEndFrom(now);
     workAt = earliest(workAt, leasesEndAt.orElse(workAt));
   }
 

@@ -29,7 +29,14 @@ final class Lookout {
    *
    * @param listener must not block
    */
-  record Watcher(String queue, long intervalNanos, Consumer<Outlook> listener) {}
+  record Watcher(String queue, long intervalNanos, Consumer<News> listener) {}
+
+  /**
+   * The result of a look for one queue.
+   *
+   * @param followsLease whether the look was the one that follows the end of a dispatcher's leases
+   */
+  record News(Outlook outlook, boolean followsLease) {}
 
   /** Takes over the regular polls of a queue that has just been polled. */
   void add(Watcher watcher, long now) {
@@ -49,7 +56,7 @@ final class Lookout {
   }
 
   /** Looks for work if the poll interval of the given queue has ended. */
-  void lookIfDue(Watcher own, TaskStore store, long now) {
+  void lookIfDue(Watcher own, TaskStore store, long now, boolean followsLease) {
     List<Watcher> group = mutex.locked(() -> beginIntervals(own, now));
     Map<String, Outlook> outlook = Map.of();
     try {
@@ -60,7 +67,9 @@ final class Lookout {
       }
     } finally {
       for (Watcher watcher : group) {
-        watcher.listener().accept(outlook.getOrDefault(watcher.queue(), Outlook.UNKNOWN));
+        watcher
+            .listener()
+            .accept(new News(outlook.getOrDefault(watcher.queue(), Outlook.UNKNOWN), followsLease));
       }
     }
   }

@@ -38,11 +38,14 @@ final class RunSignal implements Host.Signal {
 
   /** Waits until a poll is due, and then for as long as the poll would find nothing. */
   void awaitPoll(Polled data, long pollAt, long dueAt) throws InterruptedException {
-    IdleWorkers workers = LibraryCalls.of(threads).workers(data);
+    LibraryCalls library = LibraryCalls.of(threads);
+    IdleWorkers workers = library.workers(data);
     workers.add(threads.me());
+    // The renewal of a task's lease wakes no worker, so a sleeper would miss the lease's end.
+    boolean leased = data == Polled.TASKS && library.hasRunningWork();
     if (!awaitUntil(pollAt)) {
       workers.delayPoll(
-          dueAt,
+          leased ? pollAt : dueAt,
           (changed, until) ->
               threads.await(
                   waiters, () -> raised || changed.getAsBoolean(), until, () -> "waits for work"));

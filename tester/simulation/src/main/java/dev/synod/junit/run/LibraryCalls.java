@@ -184,6 +184,11 @@ public final class LibraryCalls {
     return data == Polled.TASKS ? ofTasks : ofEntries;
   }
 
+  /** Returns whether a task or a saga step is running in any process. */
+  public boolean hasRunningWork() {
+    return pending.isRunning();
+  }
+
   /** Sets what receives the records of outboxes, and says whether it has acknowledged each. */
   public void useBroker(Predicate<Object> simulated) {
     broker = Optional.of(simulated);

@@ -45,6 +45,10 @@ public final class PendingWork {
     running.remove(new Work(step.subject(), step.id()));
   }
 
+  boolean isRunning() {
+    return !running.isEmpty();
+  }
+
   /**
    * Returns the time until there is work: zero if there is some, and the maximum if none is
    * expected.

@@ -192,7 +192,7 @@ public enum FaultKind {
       "duplicate work",
       "Two operations read one row, and both act on it.",
       Trigger.RACE,
-      List.of(Repair.CLAIM_ROWS, Repair.LOCK_ENTITY, Repair.LOCK_ROW)),
+      List.of(Repair.LOCK_ENTITY, Repair.LOCK_ROW, Repair.CLAIM_ROWS)),
   SKIPPED_ROW(
       "polling skips a row",
       "A job remembers its position, but IDs and timestamps are not assigned in commit " + "order.",

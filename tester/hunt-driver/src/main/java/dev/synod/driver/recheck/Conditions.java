@@ -354,7 +354,7 @@ final class Conditions {
                     run.tests().failed().contains(test)
                         || run.tests().failed().contains(HuntResult.classOf(test))));
     return earlier.isEmpty()
-        ? Recheck.limit("the project's tests, of which none passed before")
+        ? Recheck.limit("the project's tests, because none ran and passed in the hunt")
         : Recheck.all(
             missing.entrySet().stream()
                 .map(each ->

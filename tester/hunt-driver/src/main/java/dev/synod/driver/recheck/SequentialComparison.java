@@ -122,7 +122,10 @@ final class SequentialComparison {
                 + calls
                 + " cannot be compared, because it starts from other data than in the hunt ("
                 + text
-                + "). If the tests have changed, the record is outdated.")
+                + (old.trial().hasGeneratedCalls()
+                    ? "). Generated requests can differ between hunts, so make these calls in a"
+                        + " test, and hunt again before the change."
+                    : "). If the tests have changed, the record is outdated."))
         : Recheck.failure(
             "The sequence "
                 + calls

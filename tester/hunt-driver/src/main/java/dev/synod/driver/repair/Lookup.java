@@ -61,7 +61,7 @@ record Lookup(String table, @Nullable Entity entity, List<CallSite> calls, int l
                                 && !each.name().matches("(save|delete).*"))))
             .orElseThrow(() ->
                 new Declined(
-                    ("%s reads %s through an association, a delete method, or a library"
+                    ("%s reads %s through an association, a save or delete method, or a library"
                             + " other than Spring Data JPA, JdbcTemplate and JdbcClient")
                         .formatted(frames.getLast().method().title(), write.table())));
     List<CallSite> calls = new ArrayList<>(List.of(query));

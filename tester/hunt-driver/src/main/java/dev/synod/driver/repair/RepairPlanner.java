@@ -135,7 +135,9 @@ public record RepairPlanner(ProjectSource source, boolean mayChangeSchema) {
           locked.add(lookup);
         }
       } catch (Declined unlockable) {
-        if (write.kind() == Write.Kind.UPDATE) {
+        // A call that deletes or merges an entity reads the row itself, and acts on no old value.
+        if (write.kind() == Write.Kind.UPDATE
+            && (read == null || !read.stack().equals(write.stack()))) {
           throw unlockable;
         }
       }

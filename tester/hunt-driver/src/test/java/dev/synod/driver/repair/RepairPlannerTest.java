@@ -235,6 +235,14 @@ class RepairPlannerTest {
 
   @Test
   @Large
+  void aMergedEntityNeedsNoLock() throws IOException {
+    String members = "void pay(Wallet given) { wallets.save(given); } // read 1 // write 1\n";
+
+    assertThat(repaired(members, Write.Kind.UPDATE)).isEmpty();
+  }
+
+  @Test
+  @Large
   void aStubbedFinderIsKept() throws IOException {
     write("test/java/BankTest.java", "class BankTest { @Mock Wallets all; { all.findById(1L); } }");
 

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Reviews and hunts one project on PostgreSQL, whose faults the usual trials would not show. */
@@ -39,6 +41,15 @@ class IndirectTrialsTest {
         jdbc.update("update wallet set balance = ? where customer = 'ann'", old - 5);
         return "done";
       }
+      sql: insert into points values ('ann', 0);
+      @PostMapping("/openings") void open() {
+        jdbc.update("update points set total = 1 where customer = 'ann' and total = 0");
+        jdbc.update("update points set total = total + 10 where customer = 'ann'");
+      }
+      @PostMapping("/doublings") void twice() {
+        jdbc.update("update points set total = total * 2 where customer = 'ann' and total > 0");
+      }
+      test: post("/openings"); post("/doublings");
       test: desk.onPaid(new Desk.Paid("e1", "hat")); post("/credits"); post("/debits");
       """;
 
@@ -56,19 +67,22 @@ class IndirectTrialsTest {
   void directCallsOfAListenerConfirmItsRepeatedEffect() {
     JsonNode json = ReportJson.of(report, report.outcome(true));
 
-    assertThat(json.get("suspicions").valueStream().map(each -> each.get("status").asString()))
-        .containsOnly("confirmed");
+    assertThat(json.get("suspicions").valueStream())
+        .filteredOn(each -> each.toString().contains("consumer-not-idempotent"))
+        .extracting(each -> each.get("status").asString())
+        .containsExactly("confirmed");
     assertThat(json.get("findings").valueStream())
         .filteredOn(each -> each.get("fault").asString().endsWith(":consumer-not-idempotent"))
         .singleElement()
         .satisfies(each -> assertThat(each.get("message").asString()).contains("called twice"));
   }
 
-  @Test
-  void twoWritersOfARowRaceInAStateInWhichBothWrite() {
+  /** The first pair fails only where both calls write, and the second only in the earlier state. */
+  @ParameterizedTest
+  @CsvSource({"POST /credits, POST /debits", "POST /openings, POST /doublings"})
+  void twoWritersOfARowRaceInBothStates(String first, String second) {
     assertThat(report.result().all(Entry.Tried.class))
-        .filteredOn(
-            each -> each.trial().operations().containsAll(List.of("POST /credits", "POST /debits")))
+        .filteredOn(each -> each.trial().operations().containsAll(List.of(first, second)))
         .flatMap(Entry.Tried::alarms)
         .extracting(Alarm::certainty)
         .contains(Alarm.Certainty.FINDING);

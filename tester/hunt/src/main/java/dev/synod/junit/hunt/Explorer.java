@@ -106,6 +106,7 @@ final class Explorer {
   /** Tries the arrangements in turn, with or without the constraints of the migrations. */
   private Optional<Candidate> make(Candidate candidate, List<Candidate> next, boolean constrained) {
     String reason = "";
+    List<Script> postponed = new ArrayList<>();
     Deque<Supplier<Script>> open = new ArrayDeque<>(candidate.arrangements());
     for (int unseen = open.size(); !open.isEmpty(); unseen--) {
       Script script;
@@ -115,16 +116,28 @@ final class Explorer {
         continue;
       }
       switch (attempt(script, next, constrained, unseen > 0 && !open.isEmpty())) {
-        case Postponed postponed -> open.addLast(() -> script);
+        case Postponed idle -> {
+          postponed.add(script);
+          open.addLast(() -> script);
+        }
         case Made made -> {
-          return report(candidate, script, made);
+          // Only the other state may let one call see half of the work of the other.
+          return made.alarms().isEmpty()
+                  && !postponed.isEmpty()
+                  && !postponed.getFirst().host().before().equals(script.host().before())
+                  && attempt(postponed.getFirst(), next, constrained, false) instanceof Made other
+                  && !other.alarms().isEmpty()
+              ? report(candidate, postponed.getFirst(), other)
+              : report(candidate, script, made);
         }
         case Late late -> {
           leaveUnfinished(candidate);
           return Optional.empty();
         }
         case Impossible impossible -> {
-          return giveUp(candidate, impossible.reason());
+          if (postponed.isEmpty() || open.isEmpty()) {
+            return giveUp(candidate, impossible.reason());
+          }
         }
         case Unfit unfit -> reason = reason.isEmpty() ? unfit.reason() : reason;
       }

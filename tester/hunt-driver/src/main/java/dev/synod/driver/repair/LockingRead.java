@@ -81,11 +81,18 @@ record LockingRead(Lookup lookup) implements SourceRepair {
       edits.removeIf(each -> each.start() < result);
       edits.add(new Draft.Edit(Node.of(getter).start(), result, "private "));
     } else {
-      getter.owner().type().methods(getter.name()).stream()
-          .filter(each -> each.tree().getBody() == null && each.arity() == getter.arity())
-          .forEach(each ->
-              draft.insertAfter(
-                  Node.of(each), draft.copyOf(Node.of(each), List.of(draft.rename(each, name)))));
+      List<Method> declared =
+          getter.owner().type().methods(getter.name()).stream()
+              .filter(each -> each.tree().getBody() == null && each.arity() == getter.arity())
+              .toList();
+      declared.forEach(each ->
+          draft.insertAfter(
+              Node.of(each), draft.copyOf(Node.of(each), List.of(draft.rename(each, name)))));
+      getter
+          .annotations()
+          .find("Override")
+          .filter(any -> declared.isEmpty())
+          .ifPresent(each -> edits.add(draft.remove(Node.of(getter).at(each.tree()))));
     }
     draft.insertAfter(Node.of(getter), draft.copyOf(Node.of(getter), edits));
     return name;
@@ -128,6 +135,7 @@ record LockingRead(Lookup lookup) implements SourceRepair {
                     .anyMatch(each ->
                         each.use().equals(call)
                             || (each.calls().contains(call)
+                                && !mayServeFramework(call.method())
                                 && hasOnlyLockingCallers(call.method(), draft))));
   }
 }

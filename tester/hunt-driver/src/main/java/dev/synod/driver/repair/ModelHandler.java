@@ -72,13 +72,18 @@ record ModelHandler(Method method) {
     return method.annotations().find("ExceptionHandler").orElseThrow();
   }
 
-  /** Returns whether a statement changes anything but a local variable or the log. */
+  /** Returns whether a statement changes anything but a local variable, the response or the log. */
   private boolean hasSideEffect() {
     Node body = Node.of(method).at(method.tree().getBody());
-    List<String> locals =
-        body.find(VariableTree.class).stream().map(each -> each.getName() + ".").toList();
+    List<String> own =
+        Stream.concat(
+                body.find(VariableTree.class).stream(),
+                method.tree().getParameters().stream()
+                    .filter(each -> each.getType().toString().endsWith("HttpServletResponse")))
+            .map(each -> each.getName().toString())
+            .toList();
     return body.find(ExpressionStatementTree.class).stream()
-        .anyMatch(each -> !logs(each) && locals.stream().noneMatch(each.toString()::startsWith));
+        .anyMatch(each -> !logs(each) && !own.contains(each.toString().split("[. ]", 2)[0]));
   }
 
   /** Adds the copy, which logs the exception if any handler of its class has a logger. */

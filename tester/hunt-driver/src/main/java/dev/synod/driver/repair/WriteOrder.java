@@ -63,13 +63,26 @@ record WriteOrder(Method method, ProjectSource source, int depth) {
   /** Returns whether a method that saves changes an entity, and does not always save afterward. */
   boolean mayDiscardChange() {
     List<CallSite> calls = CallSite.in(method);
-    List<Node> saves = calls.stream().filter(this::saves).map(CallSite::node).toList();
+    List<CallSite> saves = calls.stream().filter(this::saves).toList();
     return calls.stream()
         .anyMatch(each ->
             (!saves.isEmpty()
                     && changesEntity(each)
-                    && saves.stream().noneMatch(save -> alwaysFollows(save, each.node())))
+                    && saves.stream()
+                        .noneMatch(save ->
+                            mayStore(save, each) && alwaysFollows(save.node(), each.node())))
                 || calleesOf(each).stream().anyMatch(WriteOrder::mayDiscardChange));
+  }
+
+  /** A callee that saves something stores a changed entity only if it receives the entity. */
+  private static boolean mayStore(CallSite save, CallSite change) {
+    return save.name().startsWith("save")
+        || save.arguments().stream()
+            .map(Object::toString)
+            .anyMatch(each ->
+                change.receiver().equals("this")
+                    ? change.arguments().stream().map(Object::toString).anyMatch(each::equals)
+                    : each.equals(change.receiver()));
   }
 
   private boolean alwaysFollows(Node save, Node change) {

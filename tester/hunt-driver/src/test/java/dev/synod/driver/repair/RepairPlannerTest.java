@@ -56,6 +56,7 @@ class RepairPlannerTest {
       package bank;
       interface Wallets extends JpaRepository<Wallet, Long> {
         boolean existsByName(String name);
+        Optional<Wallet> findByCode(long code);
       }
       """;
 
@@ -198,12 +199,15 @@ class RepairPlannerTest {
   void aGetterThatAFrameworkMayCallIsCopied() throws IOException {
     String members =
         DEPOSIT.replace("wallets.findById(id).orElseThrow()", "find(id)")
-            + "public Wallet find(long id) { return wallets.findById(id).get(); } // read 2\n";
+            + "public Wallet find(long id) { return wallets.findByCode(id).get(); } // read 2\n";
 
     assertThat(repaired(members, Write.Kind.UPDATE)).doesNotContain("findForUpdate");
     supertypes = " implements UserDetailsService";
     assertThat(repaired(members, Write.Kind.UPDATE))
-        .contains("= findForUpdate(id)", "return wallets.findById(id)");
+        .contains(
+            "= findForUpdate(id)",
+            "return wallets.findByCode(id)",
+            "return wallets.findLockedByCode(id)");
   }
 
   @Test
@@ -337,6 +341,14 @@ class RepairPlannerTest {
         .contains("@ResponseStatus(HttpStatus.CONFLICT) void handleDataIntegrityViolation(");
   }
 
+  @Test
+  @Large
+  void aHandlerThatWritesTheResponseIsCopied() throws IOException {
+    assertThat(
+            repairedBeside("void gone(Exception e, HttpServletResponse r) { r.sendError(410); }"))
+        .contains("r.sendError(409)");
+  }
+
   @ParameterizedTest
   @Large
   @ValueSource(
@@ -421,6 +433,7 @@ class RepairPlannerTest {
           UPDATE | (wallet); | (wallet); var same = wallet; same.setName(null); | without saving
           UPDATE | (wallet); | (wallet); all.forEach(w -> { w.setName(null); }); | without saving
           UPDATE | (wallet); | (wallet); b(wallet); } void b(Wallet w) { w.pay(); | without saving
+          UPDATE | (wallet); | (wallet); wallet.pay(); log(); } void log() { a.save(b); | without
           UPDATE | (wallet); | (wallet); codes.find(id).orElseThrow(Refusal::new); | could roll back
           UPDATE | void pay  | void all() { for (long id : ids) pay(id); } void pay | in a loop
           UPDATE | wallets.findById(id) | user.wallet() | through an association

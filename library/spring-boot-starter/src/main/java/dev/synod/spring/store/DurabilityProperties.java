@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param acceptDataLoss Whether to run on a store that can lose acknowledged writes in a crash or
  *     failover. If true, all features run with a warning. If false, the startup fails. If not set,
- *     locks, sagas and two-phase commits refuse such a store outside tests, and with {@code
- *     synod.strict}, so do all features.
+ *     locks, sagas and two-phase commits refuse such a store outside tests, and in strict mode, so
+ *     do all features.
  * @param acceptLostRecords Whether tasks, jobs and idempotency run on such a store in strict mode,
  *     with a warning. Locks, sagas and two-phase commits still refuse it.
  */

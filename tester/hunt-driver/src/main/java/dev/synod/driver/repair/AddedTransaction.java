@@ -60,21 +60,26 @@ record AddedTransaction(Method method) implements SourceRepair {
       repairs.add(new AddedTransaction(method));
     }
     if (!repairs.isEmpty()) {
-      WriteOrder writes = new WriteOrder(method, source);
-      Declined.when(
-          source.callsOut(method),
-          "a transaction in " + method.title() + " would include a call of another system");
-      Declined.when(
-          writes.mayDiscardChange(),
-          method.title()
-              + " can change an entity without saving it, and a transaction would save it");
-      Declined.when(
-          writes.mayFailAfterWrite(),
-          method.title()
-              + " throws or catches an exception after a write, which a new transaction could roll"
-              + " back");
+      requireSameBehavior(method, source);
     }
     return repairs;
+  }
+
+  /** Declines if a transaction could change what a method does on a path that no trial takes. */
+  private static void requireSameBehavior(Method method, ProjectSource source) {
+    WriteOrder writes = new WriteOrder(method, source);
+    Declined.when(
+        source.callsOut(method),
+        "a transaction in " + method.title() + " would include a call of another system");
+    Declined.when(
+        writes.mayDiscardChange(),
+        method.title()
+            + " can change an entity without saving it, and a transaction would save it");
+    Declined.when(
+        writes.mayFailAfterWrite(),
+        method.title()
+            + " throws or catches an exception after a write, which a new transaction could roll"
+            + " back");
   }
 
   static boolean isDeclared(Method method) {

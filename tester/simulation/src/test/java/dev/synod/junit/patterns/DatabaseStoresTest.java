@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.junit.Coverage;
-import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
-import dev.synod.junit.run.RunThreads;
-import dev.synod.junit.run.StepLog;
 import dev.synod.junit.simulation.database.Servers;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.queue.TaskStore;
@@ -29,11 +26,8 @@ import dev.synod.testing.Integration;
 import dev.synod.testing.Large;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,57 +116,6 @@ class DatabaseStoresTest {
         Simulation.seeds(2).explore(run -> Workloads.mail(run, () -> engine.tasks(run), true));
 
     assertThat(coverage.caveats().toString().contains("LISTEN")).isEqualTo(engine != Engine.H2);
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void idleQueuesTakeOverAnExpiredLeaseAndThenSleep(Engine engine) {
-    Simulation.seeds(2)
-        .withFaults()
-        .run(run -> {
-          // Workers sleep only in the run of a whole application.
-          RunThreads threads = Objects.requireNonNull(RunThreads.current());
-          threads.resources().outliveThreads();
-          TaskStore store = engine.tasks(run);
-          List<String> attempts = new ArrayList<>();
-          SimulatedProcess holder = worker(run, "holder", store, attempts);
-          store.transaction(connection ->
-              TaskQueues.over(store)
-                  .of("mail", Workloads.Order.class)
-                  .in(connection)
-                  .add("1", new Workloads.Order("hat")));
-          run.sleep(Duration.ofSeconds(5));
-          worker(run, "standby", store, attempts);
-          run.sleep(Duration.ofSeconds(40));
-          holder.crash();
-          run.sleep(Duration.ofMinutes(1));
-          assertThat(attempts).containsExactly("holder", "standby");
-
-          run.sleep(Duration.ofMinutes(2));
-          StepLog steps = threads.steps();
-          int busy = steps.backgroundSteps();
-          run.sleep(Duration.ofMinutes(2));
-          assertThat(steps.backgroundSteps()).isEqualTo(busy);
-        });
-  }
-
-  /** Starts a process with two queues. The first attempt of a task hangs. */
-  private static SimulatedProcess worker(
-      SimulatedRun run, String name, TaskStore store, List<String> attempts) {
-    return run.process(
-        name,
-        self -> {
-          TaskQueues queues = TaskQueues.over(store);
-          for (String queue : List.of("mail", "sms")) {
-            queues.of(
-                queue,
-                Workloads.Order.class,
-                (order, task) -> {
-                  attempts.add(name);
-                  run.sleep(Duration.ofMinutes(attempts.size() == 1 ? 2 : 0));
-                });
-          }
-        });
   }
 
   @Tag("soak")

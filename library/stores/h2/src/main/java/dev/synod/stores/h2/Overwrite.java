@@ -1,5 +1,6 @@
 package dev.synod.stores.h2;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
@@ -61,7 +62,7 @@ final class Overwrite {
    *     or another was faster
    */
   static Optional<Entry> apply(Connection connection, Operation operation) throws SQLException {
-    long revision = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    long revision = ChronoUnit.MICROS.between(Instant.EPOCH, now());
     Nonce nonce = operation.nonce();
     List<Object> arguments = new ArrayList<>(List.of(revision, nonce.high(), nonce.low()));
     String sql = HOLDERS_RELEASE;
@@ -79,6 +80,12 @@ final class Overwrite {
     return writes(connection, sql, arguments)
         ? Optional.of(Row.written(operation, revision))
         : Optional.empty();
+  }
+
+  /** In a simulation, the real clock would decide between this update and the slower path. */
+  private static Instant now() {
+    SimulationHook.ProcessHost simulated = SimulationHook.current();
+    return simulated == null ? Instant.now() : simulated.timeOfDay().orElseGet(Instant::now);
   }
 
   /** H2 may report a duplicate key if two transactions update the row at once. */

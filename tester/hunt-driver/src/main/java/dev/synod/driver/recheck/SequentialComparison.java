@@ -184,7 +184,7 @@ final class SequentialComparison {
     if (!dayOf(old.before()).equals(dayOf(now.before()))) {
       tolerance = TOLERANCE.plusDays(1);
     }
-    List<String> excluded = new ArrayList<>(ignored.names());
+    List<String> newColumns = new ArrayList<>();
     for (Rows.Table table : now.after().tables()) {
       Optional<Rows.Table> known = find(old.after(), table);
       List<String> columns = new ArrayList<>(names(table));
@@ -193,19 +193,17 @@ final class SequentialComparison {
         added.add("table " + table.qualifiedName());
       } else if (!table.name().equals(Entry.Sequential.ARGUMENTS)) {
         columns.forEach(name -> added.add("column " + table.qualifiedName() + "." + name));
-        // A response may gain the field of a new column, but must keep the value of an old field.
-        excluded.addAll(
-            Exclusions.of(columns.stream().map(name -> "response." + name).toList())
-                .unmatched(samples));
+        newColumns.addAll(columns);
       }
     }
+    List<String> excluded = new ArrayList<>(ignored.names());
     if (mayChangeKeys) {
       excluded.add("effect.key");
     }
     Set<String> unused = unusedTables(old, now);
     List<Difference> found =
         Matching.differences(
-            align(now, old, unused),
+            align(new AddedFields(newColumns).removeFrom(now, samples), old, unused),
             samples.stream().map(each -> align(each, old, unused)).toList(),
             Exclusions.of(excluded));
     return found.isEmpty() && !ignored.names().contains("response")

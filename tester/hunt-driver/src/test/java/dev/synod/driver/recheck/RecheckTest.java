@@ -40,6 +40,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecheckTest {
 
@@ -117,30 +119,36 @@ class RecheckTest {
         .isEqualTo("FIXED []");
   }
 
-  @Test
+  @ParameterizedTest
   @Large
-  void aNewColumnExcusesOnlyANewFieldOfTheResponse() {
-    List<Entry.Sequential> now =
-        List.of(withField(deposit(0, 100, 200, "seats_left"), Map.of("seatsLeft", Value.of(5))));
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"id":1}                       | {"id":1,"seatsTaken":5}                       | FIXED
+          {"seatsTaken":4}               | {"seatsTaken":5}                              | NOT_FIXED
+          {"id":1}                       | {"id":1,"other":5}                            | NOT_FIXED
+          {"seatsTaken":4,"a":[{"b":1}]} | {"seatsTaken":4,"a":[{"b":1,"seatsTaken":5}]} | FIXED
+          {"a":{"seatsTaken":4}}         | {"a":{"seatsTaken":3},"seatsTaken":5}         | NOT_FIXED
+          """)
+  void aNewColumnExcusesOnlyAFieldThatIsNewInItsObject(
+      String before, String after, Recheck.Result expected) {
+    Recheck recheck =
+        new SequentialComparison(Exclusions.NONE, false)
+            .compare(
+                List.of(withBody(deposit(0, 100, 200), before)),
+                List.of(withBody(deposit(0, 100, 200, "seats_taken"), after)));
 
-    assertThat(
-            Stream.of(Map.<String, Value>of(), Map.of("seatsLeft", Value.of(4)))
-                .map(old ->
-                    new SequentialComparison(Exclusions.NONE, false)
-                        .compare(List.of(withField(deposit(0, 100, 200), old)), now)
-                        .result()))
-        .containsExactly(Recheck.Result.FIXED, Recheck.Result.NOT_FIXED);
+    assertThat(recheck.result()).isEqualTo(expected);
   }
 
-  private static Entry.Sequential withField(Entry.Sequential call, Map<String, Value> fields) {
+  private static Entry.Sequential withBody(Entry.Sequential call, String json) {
     Outcome old = call.samples().getFirst();
-    Reply ok = Reply.of(200, "");
-    Reply reply =
-        new Reply(ok.kind(), ok.status(), ok.headers(), new Value.Fields(fields), ok.exception());
+    Map<String, Reply> replies = Map.of("call 1", Reply.of(200, json));
     return new Entry.Sequential(
         call.trial(),
         call.calls(),
-        List.of(new Outcome(old.before(), old.after(), Map.of("call 1", reply), List.of())));
+        List.of(new Outcome(old.before(), old.after(), replies, List.of())));
   }
 
   @Test

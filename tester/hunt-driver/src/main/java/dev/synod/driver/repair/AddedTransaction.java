@@ -14,7 +14,9 @@ import javax.lang.model.element.Modifier;
 record AddedTransaction(Method method) implements SourceRepair {
 
   private static final String NAME = "Transactional";
-  private static final int MOST_CALLERS = 6;
+
+  /** A method on a path of calls, and whether a method below it on that path has a catch block. */
+  private record Caller(Method method, boolean caught) {}
 
   /** Returns the repairs after which every call of a method has a transaction. */
   static List<SourceRepair> around(Method method, ProjectSource source) {
@@ -53,7 +55,7 @@ record AddedTransaction(Method method) implements SourceRepair {
                         || isDeclared(each.method()));
     if (!isDeclared(method) && !method.is(Modifier.PRIVATE) && !covered) {
       Declined.when(
-          isCaughtInTransaction(method, false, source, Set.of()),
+          isCaughtInTransaction(new Caller(method, false), source, new HashSet<>()),
           "a caller catches the exceptions of "
               + method.title()
               + " within its own transaction, which could then no longer commit");
@@ -104,16 +106,14 @@ record AddedTransaction(Method method) implements SourceRepair {
    * Transactional} on the method, that transaction could only roll back.
    */
   private static boolean isCaughtInTransaction(
-      Method method, boolean caught, ProjectSource source, Set<Method> visited) {
-    Set<Method> path = new HashSet<>(visited);
-    return path.add(method)
-        && path.size() <= MOST_CALLERS
-        && source.callersOf(method).stream()
+      Caller callee, ProjectSource source, Set<Caller> visited) {
+    return visited.add(callee)
+        && source.callersOf(callee.method()).stream()
             .filter(each -> each.target().isKnown())
             .anyMatch(each -> {
-              boolean caughtHere = caught || each.hasCatch();
-              return (caughtHere && (isDeclared(each.method()) || isInTemplate(each)))
-                  || isCaughtInTransaction(each.method(), caughtHere, source, path);
+              boolean caught = callee.caught() || each.hasCatch();
+              return (caught && (isDeclared(each.method()) || isInTemplate(each)))
+                  || isCaughtInTransaction(new Caller(each.method(), caught), source, visited);
             });
   }
 

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * The order of changes, writes and failures in a method and its callees. A new transaction changes
  * the result of some orders, on paths that no trial may take.
  *
- * @param depth the number of calls between the method and the start of the transaction
+ * @param path the methods from the start of the transaction to this method
  */
-record WriteOrder(Method method, ProjectSource source, int depth) {
+record WriteOrder(Method method, ProjectSource source, List<Method> path) {
 
-  private static final int MOST_LEVELS = 4;
+  private static final int MOST_LEVELS = 8;
 
   private enum Step {
     WRITE,
@@ -27,7 +27,7 @@ record WriteOrder(Method method, ProjectSource source, int depth) {
   }
 
   WriteOrder(Method method, ProjectSource source) {
-    this(method, source, 0);
+    this(method, source, List.of(method));
   }
 
   /** Returns whether a failure follows a write, as in code that counts failed attempts. */
@@ -124,11 +124,17 @@ record WriteOrder(Method method, ProjectSource source, int depth) {
         .isPresent();
   }
 
+  /** Follows a recursive call no further, and declines a path that is too long to follow. */
   private List<WriteOrder> calleesOf(CallSite call) {
-    return depth < MOST_LEVELS
-        ? source.implementationsOf(call).stream()
-            .map(each -> new WriteOrder(each, source, depth + 1))
-            .toList()
-        : List.of();
+    List<Method> callees =
+        source.implementationsOf(call).stream().filter(each -> !path.contains(each)).toList();
+    Declined.when(
+        !callees.isEmpty() && path.size() > MOST_LEVELS,
+        "%s nests more than %d calls, so the effect of a new transaction is unknown"
+            .formatted(path.getFirst().title(), MOST_LEVELS));
+    return callees.stream()
+        .map(each ->
+            new WriteOrder(each, source, Stream.concat(path.stream(), Stream.of(each)).toList()))
+        .toList();
   }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
@@ -220,12 +221,34 @@ class RepairPlannerTest {
         class Billing {
           Bank bank;
           @Transactional void bill() { try { collect(); } catch (Refusal e) { remind(); } }
-          private void collect() { bank.pay(1); }
+          private void collect() { step1(); }
+          %s
         }
-        """);
+        """
+            .formatted(nestedCalls(9, "bank.pay(1);")));
 
     assertThatThrownBy(() -> repaired(DEPOSIT, Write.Kind.UPDATE))
         .hasMessageContaining("could then no longer commit");
+  }
+
+  @ParameterizedTest
+  @Large
+  @CsvSource({"8, could roll back", "9, nests more than 8 calls"})
+  void aFailureInADeepCalleeIsSeenOrTheDepthIsDeclined(int levels, String reason) {
+    String members =
+        DEPOSIT.replace("(wallet);", "(wallet); step1();")
+            + nestedCalls(levels, "if (again) step1(); throw new Refusal();");
+
+    assertThatThrownBy(() -> repaired(members, Write.Kind.UPDATE)).hasMessageContaining(reason);
+  }
+
+  /** Returns the methods step1 and so on, of which each calls the next and the last has a body. */
+  private static String nestedCalls(int levels, String body) {
+    return IntStream.rangeClosed(1, levels)
+        .mapToObj(level ->
+            "private void step%d() { %s }\n"
+                .formatted(level, level == levels ? body : "step" + (level + 1) + "();"))
+        .collect(Collectors.joining());
   }
 
   @Test

@@ -31,6 +31,12 @@ record Attempt(End end, Exchange.Events events, BuildOutput output) {
         && !output.has(Symptom.DEPENDENCIES);
   }
 
+  /** Returns the more informative of this failed attempt and a later one on another JDK. */
+  Attempt or(Attempt later) {
+    boolean tooOld = later.mayBeRepeated() && later.output.has(Symptom.OLD_JDK);
+    return !tooOld && (needsAnotherJdk() || !later.mayNeedAnotherJdk()) ? later : this;
+  }
+
   private boolean mayBeRepeated() {
     return end == End.FAILED && !output.ranTests();
   }

@@ -194,8 +194,7 @@ public final class Build {
     for (Path jdk : jdks.subList(1, jdks.size())) {
       boolean ofUser = jdk.equals(Jdks.inOrder(environment, OptionalInt.empty()).getFirst());
       if (attempt.needsAnotherJdk() || (ofUser && attempt.mayNeedAnotherJdk())) {
-        Attempt next = attempt(launcher, jdk, springTests, observer);
-        attempt = attempt.needsAnotherJdk() || !next.mayNeedAnotherJdk() ? next : attempt;
+        attempt = attempt.or(attempt(launcher, jdk, springTests, observer));
       }
     }
     return attempt;

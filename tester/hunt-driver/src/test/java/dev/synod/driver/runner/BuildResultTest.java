@@ -114,6 +114,20 @@ class BuildResultTest {
     assertThat(obstacle(Attempt.End.PASSED, TESTED, "", "Shop*")).contains("matches Shop*.");
   }
 
+  @Test
+  void aFailureOnTheProjectsJdkOutranksThatOfAnOlderJdk() throws IOException {
+    Attempt lombok = failed("[ERROR] Fatal error compiling: com.sun.tools.javac.code.TypeTag");
+    Attempt tooOld = failed("[ERROR] Fatal error compiling: release version 25 not supported");
+
+    assertThat(lombok.or(tooOld)).isSameAs(lombok);
+    assertThat(tooOld.or(lombok)).isSameAs(lombok);
+  }
+
+  private Attempt failed(String log) throws IOException {
+    Path file = Files.writeString(folder.resolve("log"), log);
+    return new Attempt(Attempt.End.FAILED, BUILT, BuildOutput.read(file, 0));
+  }
+
   private String obstacle(Attempt.End end, Exchange.Events events, String log, String... tests)
       throws IOException {
     BuildOutput output = BuildOutput.read(Files.writeString(folder.resolve("log"), log), 0);

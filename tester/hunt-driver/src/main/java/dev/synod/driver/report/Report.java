@@ -133,7 +133,12 @@ public record Report(
 
   /** Returns the results for the suspicions of which some occurrence is not shown as a finding. */
   List<Verification> remainingSuspicions() {
-    List<String> shown = findings.stream().map(Cause::name).toList();
+    // The short report has no notes.
+    List<String> shown =
+        findings.stream()
+            .filter(each -> each.certainty() != Certainty.NOTE)
+            .map(Cause::name)
+            .toList();
     return verifications().stream()
         .filter(each -> !idsIn(each.suspicion()).allMatch(shown::contains))
         .toList();

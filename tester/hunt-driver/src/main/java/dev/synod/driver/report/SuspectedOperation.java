@@ -21,21 +21,23 @@ import java.util.stream.Stream;
  *
  * @param names the names of the entry point in trials: its own, and that of its handler if a test
  *     calls the handler directly
+ * @param review the review that has suspected the fault
  */
-record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
+record SuspectedOperation(FaultKind fault, Caller caller, List<String> names, Suspicions review) {
 
   static SuspectedOperation of(FaultKind fault, Caller caller, HuntResult result) {
-    EntryPoint entry = caller.entry();
+    return new SuspectedOperation(
+        fault, caller, namesOf(caller.entry(), result), result.suspicions());
+  }
+
+  private static List<String> namesOf(EntryPoint entry, HuntResult result) {
     if (isHandler(entry)) {
-      return new SuspectedOperation(
-          fault,
-          caller,
-          Stream.concat(
-                  Stream.of(entry.name()),
-                  result.all(Entry.Notified.class).stream()
-                      .filter(each -> each.listener().equals(entry.name()))
-                      .map(Entry.Notified::operation))
-              .toList());
+      return Stream.concat(
+              Stream.of(entry.name()),
+              result.all(Entry.Notified.class).stream()
+                  .filter(each -> each.listener().equals(entry.name()))
+                  .map(Entry.Notified::operation))
+          .toList();
     }
     // Of several overloads, the entry point is the one whose body follows its declaration.
     Optional<Place> handler =
@@ -50,7 +52,7 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
           result.declared().stream()
               .filter(each -> each.name().equals(entry.name()))
               .anyMatch(each -> each.place() != null && !isIn(each.place(), entry.location()));
-      return new SuspectedOperation(fault, caller, taken ? List.of() : List.of(entry.name()));
+      return taken ? List.of() : List.of(entry.name());
     }
     List<String> declared =
         result.declared().stream()
@@ -64,7 +66,7 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
         result.all(Entry.CalledDirectly.class).stream()
             .filter(each -> handler.get().equals(each.handler()))
             .map(each -> each.call().operation());
-    return new SuspectedOperation(fault, caller, Stream.concat(own, direct).toList());
+    return Stream.concat(own, direct).toList();
   }
 
   /** A handler runs in the trials of the operations that add its work. */
@@ -104,7 +106,12 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
    */
   boolean explains(Sighting seen) {
     Trial trial = seen.trial();
-    if (seen.alarm().certainty() != Alarm.Certainty.FINDING
+    // The unique key keeps the data correct, so an unhandled duplicate is usually only a note.
+    boolean certain =
+        seen.alarm().certainty() == Alarm.Certainty.FINDING
+            || (fault == FaultKind.UNHANDLED_DUPLICATE && seen.shows(fault));
+    if (!certain
+        || overwritesOtherTable(seen)
         || seen.check() == Check.DEADLOCK
         || !hasTrigger(trial)
         || !agreesOnRepetition(seen)
@@ -166,12 +173,27 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names) {
 
   /** Two requests that store one value, such as a sold seat, leave no difference in that table. */
   boolean overwritesTable(Sighting seen) {
-    List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
+    return fault == FaultKind.LOST_UPDATE && overwritesAny(seen, caller.tables().stream());
+  }
+
+  /**
+   * Returns whether an update is lost in another table of the source. A line does not tell the
+   * table, because one query can load several entities.
+   */
+  boolean overwritesOtherTable(Sighting seen) {
     return fault == FaultKind.LOST_UPDATE
-        && seen.alarm().steps().stream()
-            .filter(Alarm.Step::marked)
-            .map(Alarm.Step::updates)
-            .anyMatch(table -> !table.isEmpty() && tables.contains(stemOf(table)));
+        && seen.isLostUpdate()
+        && !overwritesTable(seen)
+        && overwritesAny(seen, review.tables());
+  }
+
+  private static boolean overwritesAny(Sighting seen, Stream<String> tables) {
+    List<String> updated =
+        seen.alarm().steps().stream()
+            .filter(step -> step.marked() && !step.updates().isEmpty())
+            .map(step -> stemOf(step.updates()))
+            .toList();
+    return tables.map(SuspectedOperation::stemOf).anyMatch(updated::contains);
   }
 
   /** Returns the same text for an entity such as OrderLine and its table shop.order_lines. */

@@ -52,6 +52,18 @@ public record Suspicions(
         .toList();
   }
 
+  /** Returns the tables and entities that the source is known to use. */
+  Stream<String> tables() {
+    return Stream.concat(
+        all.stream()
+            .flatMap(each -> each.callers().stream())
+            .flatMap(each -> each.tables().stream()),
+        applications.stream()
+            .flatMap(each -> each.operations().stream())
+            .flatMap(each -> each.effects().stream())
+            .map(each -> each.rows().table()));
+  }
+
   /** Reads the source of a whole build, and keeps what concerns one of its projects. */
   public static Suspicions read(Path project, Path root, Duration limit) {
     return await(

@@ -74,10 +74,7 @@ record Verification(
     }
     if (runs > 0) {
       List<String> related = idsOf(report, seen -> fits.test(seen.trial()));
-      boolean certain =
-          report.tried().stream()
-              .anyMatch(run -> operations.stream().anyMatch(each -> each.isTestedBy(run.trial())));
-      String doubt = certain ? "" : "the runs may be of another method with this name";
+      String doubt = doubtAboutRuns(suspicion, operations, report);
       return new Verification(suspicion, Status.NOT_REPRODUCED, related, runs, doubt);
     }
     String reason =
@@ -89,6 +86,20 @@ record Verification(
                   .orElseGet(() -> whyNotPlanned(operations, report.reach()));
         };
     return new Verification(suspicion, Status.NOT_TRIED, List.of(), 0, reason);
+  }
+
+  /** Returns why the runs may have missed a suspected fault, or an empty string. */
+  private static String doubtAboutRuns(
+      Suspicion suspicion, List<SuspectedOperation> operations, Report report) {
+    Predicate<Trial> tests = trial -> operations.stream().anyMatch(each -> each.isTestedBy(trial));
+    if (report.tried().stream().map(Entry.Tried::trial).noneMatch(tests)) {
+      return "the runs may be of another method with this name";
+    }
+    Predicate<Sighting> collides =
+        seen -> tests.test(seen.trial()) && seen.shows(FaultKind.UNHANDLED_DUPLICATE);
+    return suspicion.fault() == FaultKind.CHECK_THEN_INSERT && !idsOf(report, collides).isEmpty()
+        ? "a unique key refused the second insert, but may have other columns than the check"
+        : "";
   }
 
   /**
@@ -119,11 +130,12 @@ record Verification(
     return linked;
   }
 
-  /**
-   * A finding may combine several lost updates, and its ID must name the one whose trace it shows.
-   */
+  /** A finding may combine several faults, and its ID must name the one whose trace it shows. */
   private static boolean fitsExample(Cause finding, Occurrence suspected, Report report) {
     Sighting example = finding.example();
+    if (suspected.fault() == FaultKind.UNHANDLED_DUPLICATE) {
+      return example.shows(suspected.fault());
+    }
     if (suspected.fault() != FaultKind.LOST_UPDATE || !example.isLostUpdate()) {
       return true;
     }
@@ -140,6 +152,7 @@ record Verification(
     return suspected.callers().stream()
         .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
         .filter(each -> inMethod || (!example.isPair() && each.explains(example)))
+        .filter(each -> !each.overwritesOtherTable(example))
         .anyMatch(
             each -> !namesTable || each.overwritesTable(example) || each.hasLine(example.alarm()));
   }

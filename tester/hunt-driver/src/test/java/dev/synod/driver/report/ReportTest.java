@@ -658,6 +658,52 @@ class ReportTest {
         .containsExactly("confirmed", "not-reproduced");
   }
 
+  /** Line 19 loads both entities, as a query with an eager association does. */
+  @Test
+  @Large
+  void aSharedLineDoesNotConfirmTheLostUpdateOfAnotherTable() throws Exception {
+    addWithdrawal(atLine19(Alarm.Certainty.FINDING, FaultKind.LOST_UPDATE, "wallets"));
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Seat");
+    Suspicion seat = suspicions.all().getFirst();
+    suspect(FaultKind.LOST_UPDATE, WITHDRAW, "Wallet");
+    suspicions = new Suspicions(List.of(seat, suspicions.all().getFirst()), List.of());
+
+    assertThat(json().at("/findings/0/fault").asString()).startsWith("Wallet@");
+    assertThat(json().at("/suspicions").findValuesAsString("status"))
+        .containsExactly("confirmed", "not-reproduced");
+  }
+
+  @ParameterizedTest
+  @Large
+  @CsvSource({
+    "UNHANDLED_DUPLICATE, confirmed by Wallet@Wallets.withdraw:unhandled-duplicate",
+    "CHECK_THEN_INSERT, not reproduced in 25 runs (a unique key refused the second insert"
+  })
+  void aRefusedInsertConfirmsOnlyAnUnhandledDuplicate(FaultKind fault, String result)
+      throws Exception {
+    addWithdrawal(atLine19(Alarm.Certainty.NOTE, FaultKind.UNHANDLED_DUPLICATE, ""));
+    suspect(fault, WITHDRAW, "Wallet");
+
+    assertThat(screen()).contains("Wallet:" + fault.rule() + ": " + result);
+    assertThat(outcome()).isEqualTo(Outcome.NO_VIOLATION_FOUND);
+  }
+
+  private static Alarm atLine19(Alarm.Certainty certainty, FaultKind kind, String updated) {
+    return new Alarm(
+        certainty,
+        certainty == Alarm.Certainty.NOTE ? Alarm.Symptom.ERROR : Alarm.Symptom.ROWS,
+        "",
+        "",
+        List.of(),
+        "",
+        new Alarm.Anomaly(Advice.of(kind), ""),
+        List.of(at("withdraw", 19)),
+        null,
+        List.of(new Alarm.Step("A", "", "Wallets.java:19", true, "", updated)),
+        false,
+        List.of());
+  }
+
   @Test
   void aFindingKeepsItsContestedColumnAndItsConditions() throws Exception {
     String brief = "update wallet set balance=70, … where id=1";

@@ -153,6 +153,7 @@ public final class Rules {
             match.effects().stream()
                 .map(each -> each.rows().table())
                 .filter(table -> !table.isEmpty())
+                .flatMap(service.tables()::namesOf)
                 .collect(Collectors.toSet()));
     return new Occurrence(
         match.fault(),

@@ -113,6 +113,15 @@ public final class Tables {
     return entityOf(table).map(JavaType::simpleName).orElse(table);
   }
 
+  /** Returns a table or entity, with the normalized names that its entity has in annotations. */
+  public Stream<String> namesOf(String table) {
+    return Stream.concat(
+        Stream.of(table),
+        entityOf(table).stream()
+            .flatMap(entity ->
+                entities.keySet().stream().filter(name -> entity.equals(entities.get(name)))));
+  }
+
   /** Returns the entities by their simple names, without references to syntax trees. */
   public Map<String, Entity> entities() {
     Map<String, Entity> all = new HashMap<>();

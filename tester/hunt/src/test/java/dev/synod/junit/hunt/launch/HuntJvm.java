@@ -64,7 +64,8 @@ public record HuntJvm(Path folder, Class<?> application) {
 
   public List<Entry> entriesOf(Process jvm) throws Exception {
     try {
-      assertThat(jvm.waitFor(5, TimeUnit.MINUTES)).isTrue();
+      // The limit only ends a JVM that hangs. A full run has six modules share two cores.
+      assertThat(jvm.waitFor(20, TimeUnit.MINUTES)).isTrue();
     } finally {
       jvm.destroy();
       System.out.println(Files.readString(folder.resolve("log")));

@@ -56,12 +56,6 @@ final class Alarms {
     Account account = evidence.account();
     boolean repeatsJob = script.isOneOccurrence() && symptom == Symptom.REPEATED_REQUEST;
     Account.Cause cause = repeatsJob ? REPEATED_JOB : causeOf(symptom, account);
-    // The trace of direct calls has no delivery from which the diagnosis could tell the cause.
-    if (cause == null
-        && symptom == Symptom.REPEATED_REQUEST
-        && script.host().call() instanceof ListenerCall) {
-      cause = REPEATED_MESSAGE;
-    }
     String ofCalls =
         script.doubt().isEmpty() ? HarmlessCauses.of(script, evidence).orElse("") : script.doubt();
     String doubt = ofCalls.isEmpty() ? gaps.doubt(evidence).orElse("") : ofCalls;
@@ -125,7 +119,7 @@ final class Alarms {
   }
 
   /** The result of a library says more about the cause than the order of the steps does. */
-  private static Account.@Nullable Cause causeOf(Symptom symptom, Account account) {
+  private Account.@Nullable Cause causeOf(Symptom symptom, Account account) {
     Advice advice =
         switch (symptom) {
           case UNRESOLVED_REQUEST -> Advice.of(FaultKind.UNRESOLVED_REQUEST, Fact.STARTER);
@@ -134,7 +128,13 @@ final class Alarms {
           case EXPIRED_LEASE -> Advice.of(FaultKind.EXPIRED_LEASE, Fact.STARTER);
           default -> null;
         };
-    return advice == null ? account.cause() : new Account.Cause(advice, symptom.summary() + ".");
+    if (advice != null) {
+      return new Account.Cause(advice, symptom.summary() + ".");
+    }
+    // The trace of direct calls has no delivery from which the diagnosis could tell the cause.
+    boolean repeatsMessage =
+        symptom == Symptom.REPEATED_REQUEST && script.host().call() instanceof ListenerCall;
+    return account.cause() == null && repeatsMessage ? REPEATED_MESSAGE : account.cause();
   }
 
   private List<String> conditions() {

@@ -4,6 +4,11 @@ import dev.synod.junit.Caveat;
 import dev.synod.junit.PassReport;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.fault.Fault;
+import dev.synod.junit.hunt.Attempt.Impossible;
+import dev.synod.junit.hunt.Attempt.Late;
+import dev.synod.junit.hunt.Attempt.Made;
+import dev.synod.junit.hunt.Attempt.Postponed;
+import dev.synod.junit.hunt.Attempt.Unfit;
 import dev.synod.junit.hunt.call.JobCall;
 import dev.synod.junit.hunt.call.Uncopyable;
 import dev.synod.junit.hunt.plan.Candidate;
@@ -24,9 +29,7 @@ import dev.synod.junit.spring.Isolation;
 import dev.synod.junit.spring.Obstacle;
 import dev.synod.junit.spring.SimulatedApplication;
 import dev.synod.junit.spring.Stage;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,24 +44,6 @@ import org.springframework.context.ApplicationContext;
 
 /** Makes the trials of one application context, and reports their results. */
 final class Explorer {
-
-  /** What has become of one arrangement. */
-  private sealed interface Attempt {}
-
-  private record Made(
-      Performance performance, List<String> caveats, List<Alarm> alarms, boolean usedProcess)
-      implements Attempt {}
-
-  /** Another arrangement may do better. */
-  private record Unfit(String reason) implements Attempt {}
-
-  /** Another arrangement may show more, because one of the calls changes nothing in this one. */
-  private record Postponed() implements Attempt {}
-
-  private record Impossible(String reason) implements Attempt {}
-
-  /** The budget ended before its result, so the trial remains among the planned ones. */
-  private record Late() implements Attempt {}
 
   private final Campaign campaign;
   private final SimulatedApplication application;
@@ -103,48 +88,59 @@ final class Explorer {
     return make(candidate, next, true);
   }
 
-  /** Tries the arrangements in turn, with or without the constraints of the migrations. */
+  /** Makes a trial with or without the constraints of the migrations. */
   private Optional<Candidate> make(Candidate candidate, List<Candidate> next, boolean constrained) {
-    String reason = "";
+    return switch (attemptArrangements(candidate, next, constrained)) {
+      case Made made -> report(candidate, made);
+      case Late late -> {
+        leaveUnfinished(candidate);
+        yield Optional.empty();
+      }
+      case Impossible impossible -> giveUp(candidate, impossible.reason());
+      // A test may use values that production rejects, such as the ID of a row that does not exist.
+      case Unfit unfit ->
+          constrained && migrations != null && migrations.addsConstraints()
+              ? make(candidate, next, false)
+              : giveUp(candidate, unfit.reason());
+      case Postponed postponed -> throw new IllegalStateException("a race is still postponed");
+    };
+  }
+
+  /**
+   * Attempts the arrangements until one fits. A postponed one follows if its state differs, because
+   * only that state may let one call see half of the work of the other.
+   */
+  private Attempt attemptArrangements(
+      Candidate candidate, List<Candidate> next, boolean constrained) {
+    Attempt result = new Unfit("");
     List<Script> postponed = new ArrayList<>();
-    Deque<Supplier<Script>> open = new ArrayDeque<>(candidate.arrangements());
-    for (int unseen = open.size(); !open.isEmpty(); unseen--) {
-      Script script;
+    List<Supplier<Script>> arrangements = candidate.arrangements();
+    for (Supplier<Script> arrangement : arrangements) {
       try {
-        script = open.removeFirst().get();
+        Script script = arrangement.get();
+        Attempt attempt = attempt(script, next, constrained, arrangements.size() > 1);
+        if (attempt instanceof Postponed) {
+          postponed.add(script);
+        }
+        result = result.or(attempt);
       } catch (Uncopyable immovable) {
         continue;
       }
-      switch (attempt(script, next, constrained, unseen > 0 && !open.isEmpty())) {
-        case Postponed idle -> {
-          postponed.add(script);
-          open.addLast(() -> script);
-        }
-        case Made made -> {
-          // Only the other state may let one call see half of the work of the other.
-          return made.alarms().isEmpty()
-                  && !postponed.isEmpty()
-                  && !postponed.getFirst().host().before().equals(script.host().before())
-                  && attempt(postponed.getFirst(), next, constrained, false) instanceof Made other
-                  && !other.alarms().isEmpty()
-              ? report(candidate, postponed.getFirst(), other)
-              : report(candidate, script, made);
-        }
-        case Late late -> {
-          leaveUnfinished(candidate);
-          return Optional.empty();
-        }
-        case Impossible impossible -> {
-          if (postponed.isEmpty() || open.isEmpty()) {
-            return giveUp(candidate, impossible.reason());
-          }
-        }
-        case Unfit unfit -> reason = reason.isEmpty() ? unfit.reason() : reason;
+      if (!(result instanceof Unfit)) {
+        break;
       }
     }
-    // A test may use values that production rejects, such as the ID of a row that does not exist.
-    boolean repeat = constrained && migrations != null && migrations.addsConstraints();
-    return repeat ? make(candidate, next, false) : giveUp(candidate, reason);
+    for (Script script : postponed) {
+      if (result.isFinal() || (result instanceof Made made && made.hasStateOf(script))) {
+        continue;
+      }
+      Attempt attempt = attempt(script, next, constrained, false);
+      result = result.or(attempt);
+      if (attempt instanceof Made) {
+        break;
+      }
+    }
+    return result;
   }
 
   /**
@@ -163,7 +159,8 @@ final class Explorer {
     return Optional.empty();
   }
 
-  private Optional<Candidate> report(Candidate candidate, Script script, Made made) {
+  private Optional<Candidate> report(Candidate candidate, Made made) {
+    Script script = made.script();
     if (candidate.isSpeculative()) {
       campaign.add(new Entry.Planned(List.of(candidate.trial())));
     }
@@ -264,7 +261,8 @@ final class Explorer {
             "a request that overlaps a task or a saga, and a second fault during a retry or a"
                 + " compensation");
       }
-      return new Made(made.performance(), List.copyOf(caveats), made.alarms(), made.usedProcess());
+      return new Made(
+          script, made.performance(), List.copyOf(caveats), made.alarms(), made.usedProcess());
     }
   }
 
@@ -291,7 +289,7 @@ final class Explorer {
         return new Unfit(vacuity.get());
       }
       List<Alarm> doubts = ofDoubts(script, compared.doubts(), alarms);
-      return new Made(performance, caveats(script, passed), doubts, stage.usedProcess());
+      return new Made(script, performance, caveats(script, passed), doubts, stage.usedProcess());
     } catch (AssertionError failure) {
       Alarm alarm =
           failure.getCause() instanceof Violation violation
@@ -299,7 +297,7 @@ final class Explorer {
               : alarms.of(failure);
       List<Alarm> all = new ArrayList<>(List.of(alarm));
       all.addAll(ofDoubts(script, EarlierDoubts.of(failure), alarms));
-      return new Made(performance, List.of(), all, stage.usedProcess());
+      return new Made(script, performance, List.of(), all, stage.usedProcess());
     }
   }
 

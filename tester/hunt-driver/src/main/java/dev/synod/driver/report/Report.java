@@ -407,8 +407,8 @@ public record Report(
         && result.all(Entry.Migrated.class).isEmpty()
         && result.all(Entry.TriedOn.class).stream().anyMatch(each -> each.schema().byHibernate())) {
       conditions.add(
-          "Hibernate generated or updated the schema of the tests. A unique key that only the"
-              + " production schema has may prevent the extra row.");
+          "Hibernate generated or updated the schema of the tests. A unique or foreign key that"
+              + " only the production schema has may prevent the extra row.");
     }
     return conditions;
   }

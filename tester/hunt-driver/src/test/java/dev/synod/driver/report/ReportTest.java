@@ -803,7 +803,7 @@ class ReportTest {
         .doesNotContain("unique key");
 
     add(new Entry.TriedOn(new Entry.Schema("H2", true, false, List.of())));
-    assertThat(screen()).contains("A unique key that only the production schema has");
+    assertThat(screen()).contains("key that only the production schema has");
   }
 
   @Test

@@ -383,8 +383,16 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                 .formatted(read.thread(), write.thread(), write.shape().table())
             : "%s checked %s without seeing the change by %s, and acted on that result."
                 .formatted(read.thread(), write.shape().table(), write.thread());
-    FaultKind anomaly = skew ? FaultKind.WRITE_SKEW : FaultKind.CHECK_THEN_INSERT;
+    // The repair of a check-then-act is a unique key, which cannot refuse a DELETE.
+    boolean needsLock = skew || onlyDeletes(read.thread()) || onlyDeletes(write.thread());
+    FaultKind anomaly = needsLock ? FaultKind.WRITE_SKEW : FaultKind.CHECK_THEN_INSERT;
     return Optional.of(staleWrite(anomaly, story, read, write, own));
+  }
+
+  private boolean onlyDeletes(String thread) {
+    return accesses.stream()
+        .filter(each -> each.thread().equals(thread) && each.changes())
+        .allMatch(each -> each.shape().verb() == Verb.DELETE);
   }
 
   /** Without this, a query that follows a commit and returns the old rows looks impossible. */

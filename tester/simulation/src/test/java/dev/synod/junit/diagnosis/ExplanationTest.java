@@ -270,6 +270,17 @@ class ExplanationTest {
   }
 
   @Test
+  void anOrphanOfADeletedRowNeedsALockAndNoUniqueKey() {
+    read("ann", "select n from link where id=1");
+    sql("bob", "select id from click where link_id=1", NO_ROWS);
+    commit("ann", "insert into click (link_id) values (1)");
+    commit("bob", "delete from link where id=1");
+
+    assertNames(FaultKind.WRITE_SKEW);
+    assertThat(explanation()).doesNotContain("unique");
+  }
+
+  @Test
   void updatesOfDifferentRowsAfterACommonCheckAreWriteSkew() {
     read("ann", "select count(*) from doctor where on_call");
     read("bob", "select count(*) from doctor where on_call");

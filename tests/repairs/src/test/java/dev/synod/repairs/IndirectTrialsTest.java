@@ -2,10 +2,14 @@ package dev.synod.repairs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.driver.recheck.HuntRecord;
+import dev.synod.driver.recheck.Recheck;
+import dev.synod.driver.report.ConfirmedFault;
 import dev.synod.driver.report.Report;
 import dev.synod.driver.report.ReportJson;
 import dev.synod.junit.hunt.result.Alarm;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Focus;
 import dev.synod.testing.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,13 +58,22 @@ class IndirectTrialsTest {
       """;
 
   private static Report report;
+  private static HuntRecord record;
+  private static Recheck.Run repaired;
 
   @BeforeAll
   static void hunt() throws IOException, InterruptedException {
     Path root = RepairsTest.newDirectory();
     ShopProject project = ShopProject.of(DESK, root.resolve("desk"));
-    ProjectHunts.run(List.of(project), Files.createDirectory(root.resolve("target")));
+    ShopProject changed =
+        ShopProject.of(
+            DESK.replace("void open()", "@Transactional void open()"), root.resolve("changed"));
+    new Focus(List.of("POST /openings", "POST /doublings"))
+        .write(Files.createDirectory(changed.directory().resolve("target")));
+    ProjectHunts.run(List.of(project, changed), Files.createDirectory(root.resolve("target")));
     report = ProjectHunts.reportOf(project);
+    record = ProjectHunts.recordOf(project);
+    repaired = ProjectHunts.recheckOf(changed);
   }
 
   @Test
@@ -86,5 +99,21 @@ class IndirectTrialsTest {
         .flatMap(Entry.Tried::alarms)
         .extracting(Alarm::certainty)
         .contains(Alarm.Certainty.FINDING);
+  }
+
+  @Test
+  void theRepairOfAFaultThatOnlyTheEarlierStateShowsIsFixed() {
+    List<ConfirmedFault> faults =
+        record.faults().stream()
+            .filter(fault ->
+                fault.evidence().stream()
+                    .anyMatch(each -> each.trial().operations().contains("POST /doublings")))
+            .toList();
+
+    assertThat(faults)
+        .isNotEmpty()
+        .map(fault -> Recheck.of(fault, record, repaired))
+        .allSatisfy(
+            each -> assertThat(each.result()).as(each.toString()).isEqualTo(Recheck.Result.FIXED));
   }
 }

@@ -48,7 +48,7 @@ public record HuntRecord(
   public static final String FILE = "hunt.record";
 
   /** Changes whenever the same code would give another record. */
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   private static final String REMEDY =
       " Run synod hunt on the code before the repair, for example after git stash, and then recheck"

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
@@ -77,70 +78,84 @@ final class Explorer {
   }
 
   /**
-   * Makes a trial, and returns the one on two instances if that is still worth making.
+   * Makes a trial, and returns the further trials that are still worth making.
    *
    * @param pending the other candidates
    */
-  Optional<Candidate> make(Candidate candidate, List<Candidate> pending) {
-
+  List<Candidate> make(Candidate candidate, List<Candidate> pending) {
     List<Candidate> next =
         pending.stream().filter(each -> each.priority() == candidate.priority()).toList();
-    return make(candidate, next, true);
-  }
-
-  /** Makes a trial with or without the constraints of the migrations. */
-  private Optional<Candidate> make(Candidate candidate, List<Candidate> next, boolean constrained) {
-    return switch (attemptArrangements(candidate, next, constrained)) {
-      case Made made -> report(candidate, made);
-      case Late late -> {
-        leaveUnfinished(candidate);
-        yield Optional.empty();
-      }
-      case Impossible impossible -> giveUp(candidate, impossible.reason());
-      // A test may use values that production rejects, such as the ID of a row that does not exist.
-      case Unfit unfit ->
-          constrained && migrations != null && migrations.addsConstraints()
-              ? make(candidate, next, false)
-              : giveUp(candidate, unfit.reason());
-      case Postponed postponed -> throw new IllegalStateException("a race is still postponed");
-    };
+    return make(candidate, next, true, candidate.hasChoiceOfState());
   }
 
   /**
-   * Attempts the arrangements until one fits. A postponed one follows if its state differs, because
-   * only that state may let one call see half of the work of the other.
+   * Attempts the arrangements of a trial until one fits.
+   *
+   * @param constrained whether the constraints of the migrations apply
+   * @param mayPostpone whether to pass over the arrangements in which one writer changes nothing
    */
-  private Attempt attemptArrangements(
-      Candidate candidate, List<Candidate> next, boolean constrained) {
-    Attempt result = new Unfit("");
+  private List<Candidate> make(
+      Candidate candidate, List<Candidate> next, boolean constrained, boolean mayPostpone) {
     List<Script> postponed = new ArrayList<>();
-    List<Supplier<Script>> arrangements = candidate.arrangements();
-    for (Supplier<Script> arrangement : arrangements) {
+    String reason = "";
+    for (Supplier<Script> arrangement : candidate.arrangements()) {
+      Script script;
       try {
-        Script script = arrangement.get();
-        Attempt attempt = attempt(script, next, constrained, arrangements.size() > 1);
-        if (attempt instanceof Postponed) {
-          postponed.add(script);
-        }
-        result = result.or(attempt);
+        script = arrangement.get();
       } catch (Uncopyable immovable) {
         continue;
       }
-      if (!(result instanceof Unfit)) {
-        break;
+      switch (attempt(script, next, constrained, mayPostpone)) {
+        case Made made -> {
+          report(candidate, made, premisesOf(constrained));
+          return followUps(candidate, made, postponed);
+        }
+        case Late late -> {
+          leaveUnfinished(candidate);
+          return List.of();
+        }
+        case Impossible impossible -> {
+          giveUp(candidate, impossible.reason());
+          return candidate.inFurtherState(postponed).stream().toList();
+        }
+        case Unfit unfit -> reason = reason.isEmpty() ? unfit.reason() : reason;
+        case Postponed idle -> postponed.add(script);
       }
     }
-    for (Script script : postponed) {
-      if (result.isFinal() || (result instanceof Made made && made.hasStateOf(script))) {
-        continue;
-      }
-      Attempt attempt = attempt(script, next, constrained, false);
-      result = result.or(attempt);
-      if (attempt instanceof Made) {
-        break;
-      }
+    if (!postponed.isEmpty()) {
+      return make(candidate, next, constrained, false);
     }
-    return result;
+    // A test may use values that production rejects, such as the ID of a row that does not exist.
+    if (constrained && migrations != null && migrations.addsConstraints()) {
+      return make(candidate, next, false, candidate.hasChoiceOfState());
+    }
+    giveUp(candidate, reason);
+    return List.of();
+  }
+
+  /**
+   * Returns the trial on two instances, and the trial in a postponed state. Only that state may let
+   * one call see half of the work of the other.
+   */
+  private static List<Candidate> followUps(Candidate candidate, Made made, List<Script> postponed) {
+    // A stale read may have a second cause on two instances, each of which has its own cache.
+    if (made.alarms().stream()
+        .anyMatch(each ->
+            each.certainty() == Alarm.Certainty.FINDING
+                && each.symptom() != Alarm.Symptom.RESPONSES)) {
+      return List.of();
+    }
+    // A request that was refused may have tried a lock, which leaves no other sign.
+    boolean mayDiffer = made.usedProcess() || !made.alarms().isEmpty();
+    List<Script> others = postponed.stream().filter(each -> !made.hasStateOf(each)).toList();
+    return Stream.concat(
+            candidate.onTwoInstances(made.script(), mayDiffer).stream(),
+            candidate.inFurtherState(others).stream())
+        .toList();
+  }
+
+  private Premises premisesOf(boolean constrained) {
+    return constrained ? underMigrations : underTestSchema;
   }
 
   /**
@@ -152,19 +167,22 @@ final class Explorer {
     }
   }
 
-  private Optional<Candidate> giveUp(Candidate candidate, String reason) {
+  private void giveUp(Candidate candidate, String reason) {
     if (!candidate.isSpeculative()) {
       campaign.add(new Entry.NotTried(candidate.trial(), campaign.redaction().line(reason)));
     }
-    return Optional.empty();
   }
 
-  private Optional<Candidate> report(Candidate candidate, Made made) {
+  private void report(Candidate candidate, Made made, Premises premises) {
     Script script = made.script();
     if (candidate.isSpeculative()) {
       campaign.add(new Entry.Planned(List.of(candidate.trial())));
     }
-    List<String> caveats = made.caveats().stream().map(campaign.redaction()::text).toList();
+    List<String> caveats = new ArrayList<>(made.caveats());
+    if (!candidate.isFollowUp() && premises.hasIdleWriter(script)) {
+      caveats.add("a race of two writers of a row in a state in which both change something");
+    }
+    caveats.replaceAll(campaign.redaction()::text);
     new SequentialOutcomes(script, campaign.redaction())
         .of(made.performance().samples())
         .forEach(campaign::add);
@@ -178,20 +196,11 @@ final class Explorer {
         .forEach(
             handler -> campaign.addOnce(new Entry.Notified(handler, script.host().call().name())));
     campaign.tried().add(candidate.key());
-    // A stale read may have a second cause on two instances, each of which has its own cache.
-    boolean settled =
-        made.alarms().stream()
-            .anyMatch(each ->
-                each.certainty() == Alarm.Certainty.FINDING
-                    && each.symptom() != Alarm.Symptom.RESPONSES);
-    // A request that was refused may have tried a lock, which leaves no other sign.
-    boolean mayDiffer = made.usedProcess() || !made.alarms().isEmpty();
-    return settled ? Optional.empty() : candidate.onTwoInstances(script, mayDiffer);
   }
 
   private Attempt attempt(
       Script script, List<Candidate> next, boolean constrained, boolean mayPostpone) {
-    Premises premises = constrained ? underMigrations : underTestSchema;
+    Premises premises = premisesOf(constrained);
     Optional<String> known = premises.refusal(script);
     if (known.isPresent()) {
       return new Unfit(known.get());

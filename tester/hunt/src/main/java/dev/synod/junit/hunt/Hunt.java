@@ -297,7 +297,7 @@ public final class Hunt {
       }
       pending.remove(next);
       int made = campaign.tried().size();
-      explorer.make(next, pending).ifPresent(further -> announce(List.of(further)));
+      announce(explorer.make(next, pending));
       if (campaign.tried().size() > made) {
         database.map(Entry.TriedOn::new).ifPresent(campaign::addOnce);
       }

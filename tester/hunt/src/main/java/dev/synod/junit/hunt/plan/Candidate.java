@@ -57,6 +57,7 @@ public final class Candidate {
   /** How many races of the same operation are to be tried before this one. */
   private int further;
 
+  private boolean followUp;
   private boolean contested;
   private int shared;
   private int changes;
@@ -118,9 +119,29 @@ public final class Candidate {
     return Scripts.onTwoInstances(script)
         .map(two -> {
           Candidate candidate = new Candidate(key + " on two", next, two.trial(), false);
+          candidate.followUp = true;
           candidate.add(two);
           return candidate;
         });
+  }
+
+  /** Returns the same trial with arrangements in other states, if there are any. */
+  public Optional<Candidate> inFurtherState(List<Script> scripts) {
+    Candidate candidate = new Candidate(key + " in a further state", priority, trial, false);
+    candidate.followUp = true;
+    candidate.further = further;
+    scripts.forEach(candidate::add);
+    return scripts.isEmpty() ? Optional.empty() : Optional.of(candidate);
+  }
+
+  /** Returns whether an earlier trial of the same calls has led to this trial. */
+  public boolean isFollowUp() {
+    return followUp;
+  }
+
+  /** Returns whether a later arrangement may have a better state than the first that fits. */
+  public boolean hasChoiceOfState() {
+    return !followUp && arrangements().size() > 1;
   }
 
   /** Returns a text that is equal for equivalent trials, also in different contexts. */
@@ -152,7 +173,7 @@ public final class Candidate {
     return speculative;
   }
 
-  /** Returns the arrangements, of which the first whose premises hold is to be tried. */
+  /** Returns the arrangements in the order in which they are attempted. */
   public List<Supplier<Script>> arrangements() {
     Stream<Supplier<Script>> ready = ofOneTest.stream().map(script -> () -> script);
     return Stream.concat(ready, ofTwoTests.stream()).limit(MOST_ARRANGEMENTS).toList();

@@ -15,8 +15,8 @@ record AddedTransaction(Method method) implements SourceRepair {
 
   private static final String NAME = "Transactional";
 
-  /** A method on a path of calls, and whether a method below it on that path has a catch block. */
-  private record Caller(Method method, boolean caught) {}
+  /** The outermost method on a path of calls, and whether a call on that path has a catch block. */
+  private record PathEnd(Method method, boolean caught) {}
 
   /** Returns the repairs after which every call of a method has a transaction. */
   static List<SourceRepair> around(Method method, ProjectSource source) {
@@ -55,7 +55,7 @@ record AddedTransaction(Method method) implements SourceRepair {
                         || isDeclared(each.method()));
     if (!isDeclared(method) && !method.is(Modifier.PRIVATE) && !covered) {
       Declined.when(
-          isCaughtInTransaction(new Caller(method, false), source, new HashSet<>()),
+          isCaughtInTransaction(new PathEnd(method, false), source, new HashSet<>()),
           "a caller catches the exceptions of "
               + method.title()
               + " within its own transaction, which could then no longer commit");
@@ -106,14 +106,14 @@ record AddedTransaction(Method method) implements SourceRepair {
    * Transactional} on the method, that transaction could only roll back.
    */
   private static boolean isCaughtInTransaction(
-      Caller callee, ProjectSource source, Set<Caller> visited) {
+      PathEnd callee, ProjectSource source, Set<PathEnd> visited) {
     return visited.add(callee)
         && source.callersOf(callee.method()).stream()
             .filter(each -> each.target().isKnown())
             .anyMatch(each -> {
               boolean caught = callee.caught() || each.hasCatch();
               return (caught && (isDeclared(each.method()) || isInTemplate(each)))
-                  || isCaughtInTransaction(new Caller(each.method(), caught), source, visited);
+                  || isCaughtInTransaction(new PathEnd(each.method(), caught), source, visited);
             });
   }
 

@@ -6,6 +6,7 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.ThrowTree;
 import dev.synod.review.application.syntax.SourceType.Method;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -124,10 +125,15 @@ record WriteOrder(Method method, ProjectSource source, List<Method> path) {
         .isPresent();
   }
 
-  /** Follows a recursive call no further, and declines a path that is too long to follow. */
+  /**
+   * Follows a recursive call once, because its failure may follow a write of the first call.
+   * Declines a path that is too long to follow.
+   */
   private List<WriteOrder> calleesOf(CallSite call) {
     List<Method> callees =
-        source.implementationsOf(call).stream().filter(each -> !path.contains(each)).toList();
+        source.implementationsOf(call).stream()
+            .filter(each -> Collections.frequency(path, each) < 2)
+            .toList();
     Declined.when(
         !callees.isEmpty() && path.size() > MOST_LEVELS,
         "%s nests more than %d calls, so the effect of a new transaction is unknown"

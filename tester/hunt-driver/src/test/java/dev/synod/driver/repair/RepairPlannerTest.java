@@ -237,9 +237,26 @@ class RepairPlannerTest {
   void aFailureInADeepCalleeIsSeenOrTheDepthIsDeclined(int levels, String reason) {
     String members =
         DEPOSIT.replace("(wallet);", "(wallet); step1();")
-            + nestedCalls(levels, "if (again) step1(); throw new Refusal();");
+            + nestedCalls(levels, "throw new Refusal();");
 
     assertThatThrownBy(() -> repaired(members, Write.Kind.UPDATE)).hasMessageContaining(reason);
+  }
+
+  @Test
+  @Large
+  void aRecursiveCallMayFailAfterTheWriteOfItsCaller() {
+    String members =
+        DEPOSIT.replace("wallets.save(wallet);", "store(wallet);")
+            + """
+            private void store(Wallet wallet) {
+              if (wallet.isClosed()) throw new Refusal();
+              wallets.save(wallet);
+              if (wallet.parent != null) store(wallet.parent);
+            }
+            """;
+
+    assertThatThrownBy(() -> repaired(members, Write.Kind.UPDATE))
+        .hasMessageContaining("could roll back");
   }
 
   /** Returns the methods step1 and so on, of which each calls the next and the last has a body. */

@@ -1,5 +1,6 @@
 package dev.synod.driver.recheck;
 
+import dev.synod.junit.outcome.Documents;
 import dev.synod.junit.outcome.Outcome;
 import dev.synod.junit.outcome.Reply;
 import dev.synod.junit.outcome.Value;
@@ -32,6 +33,11 @@ record AddedFields(List<String> columns) {
 
   /** All elements of an array count as one position, because their order may differ. */
   private Value removeFrom(Value now, List<Value> earlier) {
+    Value document = parse(now);
+    if (!document.equals(now)) {
+      Value rest = removeFrom(document, earlier.stream().map(AddedFields::parse).toList());
+      return rest.equals(document) ? now : rest;
+    }
     if (now instanceof Value.Items items) {
       List<Value> elements = earlier.stream().flatMap(AddedFields::elementsOf).toList();
       return new Value.Items(
@@ -50,6 +56,11 @@ record AddedFields(List<String> columns) {
           }
         });
     return new Value.Fields(kept);
+  }
+
+  /** A text may hold JSON, which the comparison reads as an object or an array. */
+  private static Value parse(Value value) {
+    return value instanceof Value.Text text ? Documents.json(text.value()) : value;
   }
 
   private boolean isNewColumn(String field) {

@@ -129,6 +129,7 @@ class RecheckTest {
           {"seatsTaken":4}               | {"seatsTaken":5}                              | NOT_FIXED
           {"id":1}                       | {"id":1,"other":5}                            | NOT_FIXED
           {"seatsTaken":4,"a":[{"b":1}]} | {"seatsTaken":4,"a":[{"b":1,"seatsTaken":5}]} | FIXED
+          {"a":"{\\"b\\":1}"}            | {"a":"{\\"b\\":1,\\"seatsTaken\\":5}"}         | FIXED
           {"a":{"seatsTaken":4}}         | {"a":{"seatsTaken":3},"seatsTaken":5}         | NOT_FIXED
           """)
   void aNewColumnExcusesOnlyAFieldThatIsNewInItsObject(

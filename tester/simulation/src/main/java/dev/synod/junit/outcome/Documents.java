@@ -51,7 +51,7 @@ public final class Documents {
   }
 
   /** Reads a JSON object or array, and returns anything else as text. */
-  static Value json(String text) {
+  public static Value json(String text) {
     return new Documents(text, null).document("");
   }
 

@@ -175,7 +175,7 @@ public enum FaultKind {
       Repairs.CONFLICT),
   WRITE_SKEW(
       "write skew",
-      "A rule spans several rows, and each request writes a different one.",
+      "A rule spans several rows, and each request writes a different one or deletes one.",
       Trigger.RACE,
       List.of(Repair.LOCK_PARENT, Repair.DISTRIBUTED_LOCK)),
   READ_SKEW(

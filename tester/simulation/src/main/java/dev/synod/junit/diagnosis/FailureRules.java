@@ -278,7 +278,7 @@ record FailureRules(List<Trace.Line> lines, List<Access> accesses) {
       String story = "A commit of " + thread + " succeeded, but was reported as an error.";
       return found(FaultKind.AMBIGUOUS_COMMIT, story, effect, fault);
     }
-    String story = "One step of %s took effect, and the rest did not.".formatted(thread(effect));
+    String story = thread(effect) + " did part of its work, but not the rest.";
     return found(FaultKind.PARTIAL_FAILURE, story, effect, fault);
   }
 

@@ -383,16 +383,33 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
                 .formatted(read.thread(), write.thread(), write.shape().table())
             : "%s checked %s without seeing the change by %s, and acted on that result."
                 .formatted(read.thread(), write.shape().table(), write.thread());
-    // The repair of a check-then-act is a unique key, which cannot refuse a DELETE.
-    boolean needsLock = skew || onlyDeletes(read.thread()) || onlyDeletes(write.thread());
+    boolean needsLock = skew || racesWithDeletion(read, write);
     FaultKind anomaly = needsLock ? FaultKind.WRITE_SKEW : FaultKind.CHECK_THEN_INSERT;
     return Optional.of(staleWrite(anomaly, story, read, write, own));
   }
 
-  private boolean onlyDeletes(String thread) {
-    return accesses.stream()
-        .filter(each -> each.thread().equals(thread) && each.changes())
-        .allMatch(each -> each.shape().verb() == Verb.DELETE);
+  /**
+   * Returns whether a check has missed a deletion or has led to one, and no duplicate was inserted.
+   * The repair of a check-then-act is a unique key, which cannot refuse a DELETE.
+   */
+  private boolean racesWithDeletion(Access read, Access write) {
+    List<String> threads = List.of(read.thread(), write.thread());
+    List<Access> both = accesses.stream().filter(each -> threads.contains(each.thread())).toList();
+    Predicate<Access> isMissed = theirs -> both.stream().anyMatch(check -> check.misses(theirs));
+    List<Access> inserts =
+        both.stream().filter(each -> each.changes() && each.shape().verb() == Verb.INSERT).toList();
+    Predicate<Access> isDuplicate =
+        theirs ->
+            isMissed.test(theirs)
+                && inserts.stream()
+                    .anyMatch(
+                        own -> !own.thread().equals(theirs.thread()) && isSameTable(own, theirs));
+    Predicate<Access> followsCheck =
+        own -> own.thread().equals(read.thread()) && own.at() > read.at();
+    return both.stream()
+            .filter(each -> each.changes() && each.shape().verb() == Verb.DELETE)
+            .anyMatch(isMissed.or(followsCheck))
+        && inserts.stream().noneMatch(isDuplicate);
   }
 
   /** Without this, a query that follows a commit and returns the old rows looks impossible. */

@@ -281,6 +281,29 @@ class ExplanationTest {
   }
 
   @Test
+  void aDeletionThatIsAlsoLoggedNeedsALock() {
+    read("ann", "select n from link where id=1");
+    sql("bob", "select id from click where link_id=1", NO_ROWS);
+    commit("ann", "insert into click (link_id) values (1)");
+    commit("ann", "insert into audit (text) values ('click')");
+    commit("bob", "delete from link where id=1");
+    commit("bob", "insert into audit (text) values ('deletion')");
+
+    assertNames(FaultKind.WRITE_SKEW);
+  }
+
+  @Test
+  void aDuplicateNeedsAUniqueKeyAlthoughItsRequestAlsoDeletes() {
+    sql("ann", "select id from booking where seat=1", NO_ROWS);
+    sql("bob", "select id from booking where seat=1", NO_ROWS);
+    commit("ann", "insert into booking (seat) values (1)");
+    commit("bob", "insert into booking (seat) values (1)");
+    commit("bob", "delete from cart where id=2");
+
+    assertNames(FaultKind.CHECK_THEN_INSERT);
+  }
+
+  @Test
   void updatesOfDifferentRowsAfterACommonCheckAreWriteSkew() {
     read("ann", "select count(*) from doctor where on_call");
     read("bob", "select count(*) from doctor where on_call");

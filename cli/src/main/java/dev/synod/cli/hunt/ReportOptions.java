@@ -120,7 +120,7 @@ final class ReportOptions {
     patch.ifPresent(each -> complete.addAll(each.content(report, true)));
     String summary = report.summary() + patch.map(PatchReport::summary).orElse("");
     String saved = save(summary, complete, report.result().log().resolveSibling("hunt.txt"));
-    List<Markup> screen = new ArrayList<>(HuntDocument.screen(report, saved));
+    List<Markup> screen = new ArrayList<>(HuntDocument.screen(report, saved, patch.isPresent()));
     patch.ifPresent(each -> screen.addAll(each.content(report, false)));
     ObjectNode json = ReportJson.of(report, outcome);
     patch.ifPresent(each -> each.addTo(json.putObject("patch")));

@@ -55,6 +55,26 @@ class SourceReviewTest {
     assertThat(only.callers()).map(each -> each.entry().name()).containsExactly("GET /a", "GET /b");
   }
 
+  @Test
+  @Large
+  void aSuspicionNamesTheTableOfTheEntityThatItsEntityExtends() throws IOException {
+    SourceReview review =
+        review(
+            """
+            @Entity @Table(name = "t_plan") static class Plan { @Id Long id; }
+            @Entity static class Savings extends Plan { int total; }
+            interface Plans extends JpaRepository<Savings, Long> {}
+            @Autowired Plans plans;
+            @PostMapping @Transactional void add(long id) {
+              Savings plan = plans.findById(id).orElseThrow();
+              plan.total = plan.total + 1;
+              plans.save(plan);
+            }
+            """);
+
+    assertThat(review.suspicions().getFirst().callers().getFirst().tables()).contains("tplan");
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 0", "3, 1"})
   void judgesAJobByItsReplicas(int replicas, int suspicions) throws IOException {

@@ -53,13 +53,14 @@ public final class HuntDocument {
    * screen.
    *
    * @param saved a sentence about the file that has the complete report
+   * @param patched whether the hunt has searched for a patch
    */
-  public static List<Markup> screen(Report report, String saved) {
+  public static List<Markup> screen(Report report, String saved, boolean patched) {
     HuntDocument brief = new HuntDocument(report, false);
     Markup closing =
         Markup.all(
             all(report.warnings(), text -> line("", text)),
-            brief.nextStep().map(step -> line("Next: ", step)).orElse(Markup.none()),
+            brief.nextStep(patched).map(step -> line("Next: ", step)).orElse(Markup.none()),
             line("", brief.omitted() + saved));
     return brief.document(closing).only(item -> item.priority() == Priority.SCREEN).content();
   }
@@ -242,12 +243,12 @@ public final class HuntDocument {
     return line("  ", cause.name() + ": " + cause.acceptance());
   }
 
-  private Optional<String> nextStep() {
+  private Optional<String> nextStep(boolean patched) {
     if (!report.open(Certainty.FINDING).isEmpty()) {
       return Optional.of(
-          ("Fix a finding, and verify the fix with --recheck ID; --patch writes the simple fixes."
+          ("Fix a finding, and verify the fix with --recheck ID%s."
                   + " Or keep it as a test with --write-test ID, or accept it in %s.")
-              .formatted(Acceptances.FILE));
+              .formatted(patched ? "" : "; --patch writes the simple fixes", Acceptances.FILE));
     }
     String accept = "If a question is harmless, accept it in " + Acceptances.FILE + ".";
     String skeleton = skeleton().map(text -> " " + text).orElse("");

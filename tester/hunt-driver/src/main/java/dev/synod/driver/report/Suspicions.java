@@ -54,14 +54,18 @@ public record Suspicions(
 
   /** Returns the tables and entities that the source is known to use. */
   Stream<String> tables() {
-    return Stream.concat(
-        all.stream()
-            .flatMap(each -> each.callers().stream())
-            .flatMap(each -> each.tables().stream()),
-        applications.stream()
-            .flatMap(each -> each.operations().stream())
-            .flatMap(each -> each.effects().stream())
-            .map(each -> each.rows().table()));
+    return Stream.of(
+            applications.stream()
+                .flatMap(each -> each.entities().values().stream())
+                .flatMap(each -> each.tables().stream()),
+            all.stream()
+                .flatMap(each -> each.callers().stream())
+                .flatMap(each -> each.tables().stream()),
+            applications.stream()
+                .flatMap(each -> each.operations().stream())
+                .flatMap(each -> each.effects().stream())
+                .map(each -> each.rows().table()))
+        .flatMap(names -> names);
   }
 
   /** Reads the source of a whole build, and keeps what concerns one of its projects. */

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * What the trials have shown about a suspicion.
  *
- * @param findings the IDs of the findings that confirm the suspicion; if there are none, those of
- *     the other findings and questions of its trials
+ * @param findings the IDs of the findings or notes that confirm the suspicion; if there are none,
+ *     those of the other findings and questions of its trials
  * @param reason a clause about why the suspicion was not, or perhaps not, tried; or else empty
  */
 record Verification(
@@ -96,7 +96,10 @@ record Verification(
       return "the runs may be of another method with this name";
     }
     Predicate<Sighting> collides =
-        seen -> tests.test(seen.trial()) && seen.shows(FaultKind.UNHANDLED_DUPLICATE);
+        seen ->
+            seen.shows(FaultKind.UNHANDLED_DUPLICATE)
+                && operations.stream()
+                    .anyMatch(each -> each.isTestedBy(seen.trial()) && each.hasLine(seen.alarm()));
     return suspicion.fault() == FaultKind.CHECK_THEN_INSERT && !idsOf(report, collides).isEmpty()
         ? "a unique key refused the second insert, but may have other columns than the check"
         : "";
@@ -134,7 +137,10 @@ record Verification(
   private static boolean fitsExample(Cause finding, Occurrence suspected, Report report) {
     Sighting example = finding.example();
     if (suspected.fault() == FaultKind.UNHANDLED_DUPLICATE) {
-      return example.shows(suspected.fault());
+      return example.shows(suspected.fault())
+          || suspected.callers().stream()
+              .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
+              .anyMatch(each -> each.explains(example));
     }
     if (suspected.fault() != FaultKind.LOST_UPDATE || !example.isLostUpdate()) {
       return true;

@@ -67,7 +67,7 @@ class ReachTest {
 
   private String screen() throws IOException {
     Report report = report();
-    return HuntDocument.text(report.summary(), HuntDocument.screen(report, "Saved."), 999)
+    return HuntDocument.text(report.summary(), HuntDocument.screen(report, "Saved.", false), 999)
         .toString();
   }
 

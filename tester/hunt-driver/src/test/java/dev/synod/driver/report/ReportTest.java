@@ -121,7 +121,8 @@ class ReportTest {
   }
 
   private String screen(Report report) {
-    return HuntDocument.text(report.summary(), HuntDocument.screen(report, "Saved."), columns)
+    return HuntDocument.text(
+            report.summary(), HuntDocument.screen(report, "Saved.", false), columns)
         .toString();
   }
 
@@ -686,6 +687,16 @@ class ReportTest {
 
     assertThat(screen()).contains("Wallet:" + fault.rule() + ": " + result);
     assertThat(outcome()).isEqualTo(Outcome.NO_VIOLATION_FOUND);
+  }
+
+  /** The trace of a charge before a refused insert looks like that of a check-then-insert. */
+  @Test
+  @Large
+  void aFindingConfirmsTheEffectsBeforeARefusedInsert() throws Exception {
+    addWithdrawal(atLine19(Alarm.Certainty.FINDING, FaultKind.CHECK_THEN_INSERT, ""));
+    suspect(FaultKind.UNHANDLED_DUPLICATE, WITHDRAW, "Wallet");
+
+    assertThat(json().at("/findings/0/fault").asString()).endsWith(":unhandled-duplicate");
   }
 
   private static Alarm atLine19(Alarm.Certainty certainty, FaultKind kind, String updated) {

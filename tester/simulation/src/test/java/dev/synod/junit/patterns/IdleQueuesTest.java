@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Idle workers of several queues, which share their polls, on PostgreSQL. */
+/**
+ * Idle workers of several queues, which share their polls. The tests use only PostgreSQL, because
+ * no other store hides the renewal of a lease from sleeping workers.
+ */
 @Large
 class IdleQueuesTest {
 

@@ -113,13 +113,15 @@ public final class Tables {
     return entityOf(table).map(JavaType::simpleName).orElse(table);
   }
 
-  /** Returns a table or entity, with the normalized names that its entity has in annotations. */
+  /**
+   * Returns a table or entity, with the normalized names that its entity and the entities above it
+   * have in annotations. An entity may be stored in the table of an entity that it extends.
+   */
   public Stream<String> namesOf(String table) {
+    List<JavaType> types = tablesOf(table).flatMap(each -> entityOf(each).stream()).toList();
     return Stream.concat(
         Stream.of(table),
-        entityOf(table).stream()
-            .flatMap(entity ->
-                entities.keySet().stream().filter(name -> entity.equals(entities.get(name)))));
+        entities.keySet().stream().filter(name -> types.contains(entities.get(name))));
   }
 
   /** Returns the entities by their simple names, without references to syntax trees. */
@@ -134,7 +136,8 @@ public final class Tables {
           .map(each -> column(each.value("name")))
           .filter(column -> !column.isEmpty())
           .forEach(column -> fields.putIfAbsent(column, fieldNamed(type, column)));
-      all.put(type.simpleName(), new Entity(keyOf(type), fields));
+      Set<String> tables = namesOf(type.simpleName()).collect(Collectors.toSet());
+      all.put(type.simpleName(), new Entity(keyOf(type), fields, tables));
     }
     return all;
   }

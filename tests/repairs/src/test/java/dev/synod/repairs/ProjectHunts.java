@@ -62,13 +62,14 @@ final class ProjectHunts {
 
   private ProjectHunts() {}
 
-  /** Compiles projects into a directory, and hunts each. */
-  static void run(List<ShopProject> projects, Path target)
+  /** Compiles projects into a directory, and hunts each with any further options of the JVM. */
+  static void run(List<ShopProject> projects, Path target, String... further)
       throws IOException, InterruptedException {
     List<Path> classes = List.of(target.resolve("classes"), target.resolve("test-classes"));
     compile(projects, "main", classes.getFirst(), classes.getFirst());
     compile(projects, "test", classes.getLast(), classes.getFirst());
     List<String> options = new ArrayList<>(OPTIONS);
+    options.addAll(List.of(further));
     options.add("-Dsynod.hunt=" + target);
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(each -> each.startsWith("-javaagent:") || each.startsWith("-Dsynod."))

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,6 +69,39 @@ class RecheckedRepairsTest {
               "another amount",
               LOCKED.replace("- amount", "+ amount"),
               "balance is 130, but was 70"));
+
+  /** With the writes in one order, a transfer back competes like a transfer of another amount. */
+  @Test
+  void aRecheckRepeatsTheGeneratedRequestsThatTheRepairMakesAlike()
+      throws IOException, InterruptedException {
+    String desk =
+        """
+        sql: create table purse (id int primary key, cash int); insert into purse values (1, 90), (2, 90);
+        test: assert desk != null;
+        @PostMapping("/transfers") @Transactional void move(int fromPurseId, int toPurseId, int amount) {
+          for (int id : java.util.stream.IntStream.of(fromPurseId, toPurseId)%s.toArray()) {
+            int old = jdbc.queryForObject("select cash from purse where id = ? %s", int.class, id);
+            jdbc.update("update purse set cash = ? where id = ?", old + (id == toPurseId ? amount : -amount), id);
+          }
+        }
+        """;
+    Path root = RepairsTest.newDirectory();
+    ShopProject faulty = ShopProject.of(desk.formatted("", ""), root.resolve("faulty"));
+    ShopProject locked =
+        ShopProject.of(desk.formatted(".sorted()", "for update"), root.resolve("locked"));
+    new Focus(List.of("POST /transfers"))
+        .write(Files.createDirectory(locked.directory().resolve("target")));
+    ProjectHunts.run(
+        List.of(faulty, locked),
+        Files.createDirectory(root.resolve("target")),
+        "-Dsynod.hunt.generate=true");
+    HuntRecord record = ProjectHunts.recordOf(faulty);
+
+    Recheck recheck =
+        Recheck.of(record.faults().getFirst(), record, ProjectHunts.recheckOf(locked));
+
+    assertThat(recheck.result()).as(recheck.toString()).isEqualTo(Recheck.Result.FIXED);
+  }
 
   @TestFactory
   Stream<DynamicTest> onlyARepairThatKeepsTheBehaviorIsFixed()

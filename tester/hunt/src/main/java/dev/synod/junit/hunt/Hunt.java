@@ -7,6 +7,7 @@ import dev.synod.junit.hunt.plan.Candidate;
 import dev.synod.junit.hunt.plan.Planner;
 import dev.synod.junit.hunt.plan.Traits;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.hunt.result.Operation;
 import dev.synod.junit.hunt.result.Trial;
 import dev.synod.junit.hunt.schema.MigratedSchema;
@@ -165,9 +166,9 @@ public final class Hunt {
     return campaign.suspects().stream().anyMatch(each -> each.operation().equals(name));
   }
 
-  /** Returns whether the trials of an operation are made, as all are outside a recheck. */
-  public boolean isInFocus(String operation) {
-    return campaign.focus().includes(operation);
+  /** Returns the operations whose trials are made. */
+  public Focus focus() {
+    return campaign.focus();
   }
 
   /** Leaves tables that log attempts out of the trials of generated requests. */

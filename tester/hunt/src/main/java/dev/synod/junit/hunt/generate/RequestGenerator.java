@@ -7,6 +7,7 @@ import dev.synod.junit.hunt.call.HttpContent;
 import dev.synod.junit.hunt.call.Recorded;
 import dev.synod.junit.hunt.call.Visit;
 import dev.synod.junit.hunt.result.Entry;
+import dev.synod.junit.hunt.result.Focus;
 import dev.synod.junit.jdbc.Dump;
 import dev.synod.junit.spring.State;
 import java.lang.reflect.Method;
@@ -98,6 +99,9 @@ public final class RequestGenerator {
     }
   }
 
+  /** A search for the rivals of a call, and the state in which that call has succeeded. */
+  private record PlannedSearch(String operation, State state, RivalSearch rivals) {}
+
   private static final System.Logger LOG = System.getLogger(RequestGenerator.class.getName());
   private static final boolean HAS_JPA = ClassUtils.isPresent("jakarta.persistence.Entity", null);
 
@@ -130,7 +134,7 @@ public final class RequestGenerator {
   private final List<Attempt> kept = new ArrayList<>();
 
   /** The searches for rivals, which wait until all routes have had their turn. */
-  private final List<Map.Entry<String, Supplier<List<Race>>>> rivalSearches = new ArrayList<>();
+  private final List<PlannedSearch> rivalSearches = new ArrayList<>();
 
   private final Set<String> filledTables = new HashSet<>();
 
@@ -165,11 +169,11 @@ public final class RequestGenerator {
    * @param queries the GET routes. Each is tried briefly, or like a write if its code calls one.
    */
   public Result run(List<Route> queries) {
-    return run(queries, any -> true);
+    return run(queries, Focus.ALL);
   }
 
   /** Generates the same requests, but searches for competing ones only for some operations. */
-  public Result run(List<Route> queries, Predicate<String> needsRivals) {
+  public Result run(List<Route> queries, Focus focus) {
     List<Route> commands =
         queries.stream().filter(each -> application.codeOf(each).callsWrite()).toList();
     unreached.addAll(commands);
@@ -189,9 +193,13 @@ public final class RequestGenerator {
             || (commands.contains(route) && hasOnlyLogged(route)));
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
     State fullest = application.state();
-    rivalSearches.stream()
-        .filter(each -> needsRivals.test(each.getKey()))
-        .forEach(each -> races.addAll(application.keepingSerial(each.getValue())));
+    for (PlannedSearch search : rivalSearches) {
+      if (focus.includes(search.operation())) {
+        application.returnTo(search.state());
+        races.addAll(application.keepingSerial(search.rivals()::varyRows));
+        races.addAll(focus.equals(Focus.ALL) ? List.of() : search.rivals().similarRaces());
+      }
+    }
     application.returnTo(fullest);
     repeatOnAllRows();
     for (Route query : queries) {
@@ -416,13 +424,7 @@ public final class RequestGenerator {
     State state = application.state();
     RivalSearch rivals =
         new RivalSearch(application, attempt, clientsOf(attempt.route()), List.copyOf(kept));
-    rivalSearches.add(
-        Map.entry(
-            attempt.recorded().call().name(),
-            () -> {
-              application.returnTo(state);
-              return rivals.varyRows();
-            }));
+    rivalSearches.add(new PlannedSearch(attempt.recorded().call().name(), state, rivals));
     return rivals;
   }
 

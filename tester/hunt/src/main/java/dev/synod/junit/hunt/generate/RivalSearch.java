@@ -52,6 +52,7 @@ final class RivalSearch {
   private final Set<Rivalry> seen = new HashSet<>();
   private final List<Race> races = new ArrayList<>();
   private final List<Race> atLimits = new ArrayList<>();
+  private final List<Race> similar = new ArrayList<>();
   private List<RowEdit> limits = List.of();
 
   /**
@@ -105,6 +106,14 @@ final class RivalSearch {
     races.addAll(new CountLimitSearch(application, original, preceding).findWithOtherRows());
     races.addAll(ofValues);
     return races;
+  }
+
+  /**
+   * Returns the races that compete like an earlier rival, and so were left out. A recheck needs
+   * these races, because a repair can make the SQL of two rivals alike, as by ordering its writes.
+   */
+  List<Race> similarRaces() {
+    return List.copyOf(similar);
   }
 
   private boolean isPrivate(StoredRow row) {
@@ -255,8 +264,13 @@ final class RivalSearch {
 
   private void add(Attempt first, Attempt rival) {
     Rivalry rivalry = rivalryOf(rival);
-    if (rival.changedRows() && rivalry.overlap().size() > 0 && seen.add(rivalry)) {
+    if (!rival.changedRows() || rivalry.overlap().size() == 0) {
+      return;
+    }
+    if (seen.add(rivalry)) {
       races.add(new Race(first.recorded(), rival.recorded()));
+    } else if (!rivalry.equals(rivalryOf(original))) {
+      similar.add(new Race(first.recorded(), rival.recorded()));
     }
   }
 

@@ -110,7 +110,7 @@ final class GeneratedCalls {
       RequestGenerator.Result result =
           migrations.enforce(gaps ->
               new RequestGenerator(target, writes, hunt::suspects, keep)
-                  .run(queries, hunt::isInFocus));
+                  .run(queries, hunt.focus()));
       addToHunt(result, endpoints);
 
       if (target.isOutOfTime().getAsBoolean()) {

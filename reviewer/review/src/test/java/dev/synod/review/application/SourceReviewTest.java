@@ -57,12 +57,14 @@ class SourceReviewTest {
 
   @Test
   @Large
-  void aSuspicionNamesTheTableOfTheEntityThatItsEntityExtends() throws IOException {
+  void aSuspicionNamesTheTablesOfTheEntitiesAboveAndBelowItsEntity() throws IOException {
     SourceReview review =
         review(
             """
             @Entity @Table(name = "t_plan") static class Plan { @Id Long id; }
             @Entity static class Savings extends Plan { int total; }
+            @Entity @Table(name = "t_youth") static class Youth extends Savings {}
+            @Entity @Table(name = "t_loan") static class Loan extends Plan {}
             interface Plans extends JpaRepository<Savings, Long> {}
             @Autowired Plans plans;
             @PostMapping @Transactional void add(long id) {
@@ -72,7 +74,9 @@ class SourceReviewTest {
             }
             """);
 
-    assertThat(review.suspicions().getFirst().callers().getFirst().tables()).contains("tplan");
+    assertThat(review.suspicions().getFirst().callers().getFirst().tables())
+        .contains("tplan", "tyouth")
+        .doesNotContain("tloan");
   }
 
   @ParameterizedTest

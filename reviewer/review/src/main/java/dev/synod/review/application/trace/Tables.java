@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
@@ -114,14 +115,20 @@ public final class Tables {
   }
 
   /**
-   * Returns a table or entity, with the normalized names that its entity and the entities above it
-   * have in annotations. An entity may be stored in the table of an entity that it extends.
+   * Returns a table or entity, with the normalized names that its entity and the entities above and
+   * below it have in annotations. With inheritance, a row may be in the table of any of these.
    */
   public Stream<String> namesOf(String table) {
-    List<JavaType> types = tablesOf(table).flatMap(each -> entityOf(each).stream()).toList();
+    Predicate<JavaType> isRelated =
+        type ->
+            entityOf(table)
+                .filter(own -> own.isSubtypeOf(type) || type.isSubtypeOf(own))
+                .isPresent();
     return Stream.concat(
         Stream.of(table),
-        entities.keySet().stream().filter(name -> types.contains(entities.get(name))));
+        entities.entrySet().stream()
+            .filter(each -> isRelated.test(each.getValue()))
+            .map(Map.Entry::getKey));
   }
 
   /** Returns the entities by their simple names, without references to syntax trees. */

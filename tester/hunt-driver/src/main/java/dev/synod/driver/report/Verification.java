@@ -138,9 +138,10 @@ record Verification(
     Sighting example = finding.example();
     if (suspected.fault() == FaultKind.UNHANDLED_DUPLICATE) {
       return example.shows(suspected.fault())
-          || suspected.callers().stream()
-              .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
-              .anyMatch(each -> each.explains(example));
+          || (!example.isLostUpdate()
+              && suspected.callers().stream()
+                  .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
+                  .anyMatch(each -> each.explains(example)));
     }
     if (suspected.fault() != FaultKind.LOST_UPDATE || !example.isLostUpdate()) {
       return true;

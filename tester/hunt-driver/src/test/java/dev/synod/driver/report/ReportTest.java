@@ -699,6 +699,15 @@ class ReportTest {
     assertThat(json().at("/findings/0/fault").asString()).endsWith(":unhandled-duplicate");
   }
 
+  @Test
+  @Large
+  void aLostUpdateIsNotNamedAfterAnUnhandledDuplicateOnItsLine() throws Exception {
+    addWithdrawal(atLine19(Alarm.Certainty.FINDING, FaultKind.LOST_UPDATE, "wallets"));
+    suspect(FaultKind.UNHANDLED_DUPLICATE, WITHDRAW, "Wallet");
+
+    assertThat(json().at("/findings/0").toString()).doesNotContain(":unhandled-duplicate");
+  }
+
   private static Alarm atLine19(Alarm.Certainty certainty, FaultKind kind, String updated) {
     return new Alarm(
         certainty,

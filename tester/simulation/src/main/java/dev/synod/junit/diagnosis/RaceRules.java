@@ -396,12 +396,14 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
     List<String> threads = List.of(read.thread(), write.thread());
     List<Access> both = accesses.stream().filter(each -> threads.contains(each.thread())).toList();
     Predicate<Access> isMissed = theirs -> both.stream().anyMatch(check -> check.misses(theirs));
-    List<Access> inserts =
-        both.stream().filter(each -> each.changes() && each.shape().verb() == Verb.INSERT).toList();
+    List<Access> stores =
+        both.stream().filter(each -> each.changes() && each.shape().verb() != Verb.DELETE).toList();
     Predicate<Access> isDuplicate =
         theirs ->
-            isMissed.test(theirs)
-                && inserts.stream()
+            theirs.shape().verb() == Verb.INSERT
+                && isMissed.test(theirs)
+                && stores.stream()
+                    .filter(own -> own.shape().verb() == Verb.INSERT || isMissed.test(own))
                     .anyMatch(
                         own -> !own.thread().equals(theirs.thread()) && isSameTable(own, theirs));
     Predicate<Access> followsCheck =
@@ -409,7 +411,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
     return both.stream()
             .filter(each -> each.changes() && each.shape().verb() == Verb.DELETE)
             .anyMatch(isMissed.or(followsCheck))
-        && inserts.stream().noneMatch(isDuplicate);
+        && stores.stream().noneMatch(isDuplicate);
   }
 
   /** Without this, a query that follows a commit and returns the old rows looks impossible. */

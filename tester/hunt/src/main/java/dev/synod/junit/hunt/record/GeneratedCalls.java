@@ -131,7 +131,8 @@ final class GeneratedCalls {
     result.unreached().forEach(hunt::add);
     declareUnreached(endpoints, result.unreached());
     result.withoutWrite().forEach(name -> hunt.add(new Entry.NoWrite(name)));
-    result.races().forEach(race -> hunt.addRace(race.first(), race.second()));
+    result.races().forEach(race -> hunt.addRace(race.first(), race.second(), false));
+    result.similarRaces().forEach(race -> hunt.addRace(race.first(), race.second(), true));
     result.repetitions().forEach(hunt::addRepetition);
     hunt.ignoreLogs(result.logTables());
     if (Members.type("org.quartz.Scheduler")

@@ -124,18 +124,14 @@ public final class Hunt {
 
   /** Adds a generated request that is to meet itself in a further state, such as at a limit. */
   public void addRepetition(Recorded recorded) {
-    addRace(recorded, recorded, false);
+    addRace(recorded, recorded);
   }
 
-  /**
-   * Adds two generated calls of one operation that compete for a row.
-   *
-   * @param speculative whether the race is reported only if it can be made
-   */
-  public void addRace(Recorded one, Recorded other, boolean speculative) {
+  /** Adds two generated calls of one operation that compete for a row. */
+  public void addRace(Recorded one, Recorded other) {
     campaign.redaction().learn(one);
     campaign.redaction().learn(other);
-    planner.addRace(one, other, speculative);
+    planner.addRace(one, other);
   }
 
   /** Adds a fact that contains no text of the application's data. */

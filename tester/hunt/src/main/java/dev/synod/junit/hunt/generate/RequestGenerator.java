@@ -84,7 +84,6 @@ public final class RequestGenerator {
    *
    * @param logTables the tables that record attempts, whose rows differ in any race
    * @param repetitions requests that are to meet themselves in a further state, such as at a limit
-   * @param similarRaces in a recheck, the races that compete like one of {@code races}
    * @param withoutWrite the endpoints that succeed, and whose code has no write
    */
   public record Result(
@@ -92,12 +91,11 @@ public final class RequestGenerator {
       Set<String> logTables,
       List<Recorded> repetitions,
       List<Race> races,
-      List<Race> similarRaces,
       List<String> withoutWrite) {
     /** Creates a result without races. */
     public Result(
         List<Entry.NotGenerated> unreached, Set<String> logTables, List<Recorded> repetitions) {
-      this(unreached, logTables, repetitions, List.of(), List.of(), List.of());
+      this(unreached, logTables, repetitions, List.of(), List.of());
     }
   }
 
@@ -195,12 +193,11 @@ public final class RequestGenerator {
             || (commands.contains(route) && hasOnlyLogged(route)));
     List<Entry.NotGenerated> missing = unreached.stream().map(this::explain).toList();
     State fullest = application.state();
-    List<Race> similarRaces = new ArrayList<>();
     for (PlannedSearch search : rivalSearches) {
       if (focus.includes(search.operation())) {
         application.returnTo(search.state());
         races.addAll(application.keepingSerial(search.rivals()::varyRows));
-        similarRaces.addAll(focus.equals(Focus.ALL) ? List.of() : search.rivals().similarRaces());
+        races.addAll(focus.equals(Focus.ALL) ? List.of() : search.rivals().similarRaces());
       }
     }
     application.returnTo(fullest);
@@ -215,7 +212,6 @@ public final class RequestGenerator {
         application.logTables(),
         repetitions,
         races,
-        similarRaces,
         unreached.stream().filter(this::onlyCalculates).map(Route::name).toList());
   }
 

@@ -75,21 +75,17 @@ public final class Planner {
 
   /** Adds the race of a call with itself, even if its path has such a trial in another state. */
   public void addRepetition(Recorded recorded) {
-    addRace(recorded, recorded, false);
+    addRace(recorded, recorded);
   }
 
-  /**
-   * Adds a further race of two calls of one operation, from the state before the first.
-   *
-   * @param speculative whether the race is reported only if it can be made
-   */
-  public void addRace(Recorded one, Recorded other, boolean speculative) {
+  /** Adds a further race of two calls of one operation, from the state before the first. */
+  public void addRace(Recorded one, Recorded other) {
     String path = Traits.path(one);
     int number = furtherRaces.merge(path, 1, Integer::sum);
     Script race =
         Scripts.race(one, other, other.call(), List.of(List.of(one.call()), List.of(other.call())));
     Candidate candidate =
-        candidate("race " + number + " of " + path, Priority.REPETITION, race.trial(), speculative);
+        candidate("race " + number + " of " + path, Priority.REPETITION, race.trial(), false);
     candidate.add(race);
     candidate.placeAfter(number);
   }

@@ -131,8 +131,7 @@ final class GeneratedCalls {
     result.unreached().forEach(hunt::add);
     declareUnreached(endpoints, result.unreached());
     result.withoutWrite().forEach(name -> hunt.add(new Entry.NoWrite(name)));
-    result.races().forEach(race -> hunt.addRace(race.first(), race.second(), false));
-    result.similarRaces().forEach(race -> hunt.addRace(race.first(), race.second(), true));
+    result.races().forEach(race -> hunt.addRace(race.first(), race.second()));
     result.repetitions().forEach(hunt::addRepetition);
     hunt.ignoreLogs(result.logTables());
     if (Members.type("org.quartz.Scheduler")

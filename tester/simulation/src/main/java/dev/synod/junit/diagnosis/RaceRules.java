@@ -389,21 +389,19 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
   }
 
   /**
-   * Returns whether a check has missed a deletion or has led to one, and no duplicate was inserted.
+   * Returns whether a check has missed a deletion or precedes one, and no duplicate was inserted.
    * The repair of a check-then-act is a unique key, which cannot refuse a DELETE.
    */
   private boolean racesWithDeletion(Access read, Access write) {
     List<String> threads = List.of(read.thread(), write.thread());
     List<Access> both = accesses.stream().filter(each -> threads.contains(each.thread())).toList();
     Predicate<Access> isMissed = theirs -> both.stream().anyMatch(check -> check.misses(theirs));
-    List<Access> stores =
-        both.stream().filter(each -> each.changes() && each.shape().verb() != Verb.DELETE).toList();
+    List<Access> inserts =
+        both.stream().filter(each -> each.changes() && each.shape().verb() == Verb.INSERT).toList();
     Predicate<Access> isDuplicate =
         theirs ->
-            theirs.shape().verb() == Verb.INSERT
-                && isMissed.test(theirs)
-                && stores.stream()
-                    .filter(own -> own.shape().verb() == Verb.INSERT || isMissed.test(own))
+            isMissed.test(theirs)
+                && inserts.stream()
                     .anyMatch(
                         own -> !own.thread().equals(theirs.thread()) && isSameTable(own, theirs));
     Predicate<Access> followsCheck =
@@ -411,7 +409,7 @@ record RaceRules(List<Trace.Line> lines, List<Access> accesses, List<Difference>
     return both.stream()
             .filter(each -> each.changes() && each.shape().verb() == Verb.DELETE)
             .anyMatch(isMissed.or(followsCheck))
-        && stores.stream().noneMatch(isDuplicate);
+        && inserts.stream().noneMatch(isDuplicate);
   }
 
   /** Without this, a query that follows a commit and returns the old rows looks impossible. */

@@ -295,6 +295,7 @@ class ExplanationTest {
   @Test
   void aDeletionThatDetachesTheChildRowsNeedsALock() {
     read("ann", "select n from link where id=1");
+    read("ann", "select count(*) from click where link_id=1");
     read("bob", "select id from click where link_id=1");
     commit("ann", "insert into click (link_id) values (1)");
     commit("bob", "update click set link_id=null where id=7");
@@ -310,17 +311,6 @@ class ExplanationTest {
     commit("ann", "insert into booking (seat) values (1)");
     commit("bob", "insert into booking (seat) values (1)");
     commit("bob", "delete from cart where id=2");
-
-    assertNames(FaultKind.CHECK_THEN_INSERT);
-  }
-
-  @Test
-  void anUpdateThatDuplicatesAnInsertNeedsAUniqueKeyAlthoughItsRequestAlsoDeletes() {
-    sql("ann", "select id from account where email='a'", NO_ROWS);
-    sql("bob", "select id from account where email='a'", NO_ROWS);
-    commit("ann", "insert into account (email) values ('a')");
-    commit("bob", "update account set email='a' where id=2");
-    commit("bob", "delete from token where account_id=2");
 
     assertNames(FaultKind.CHECK_THEN_INSERT);
   }

@@ -106,10 +106,10 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names, Su
    */
   boolean explains(Sighting seen) {
     Trial trial = seen.trial();
-    // The unique key keeps the data correct, so an unhandled duplicate is usually only a note.
     boolean certain =
-        seen.alarm().certainty() == Alarm.Certainty.FINDING
-            || (fault == FaultKind.UNHANDLED_DUPLICATE && seen.shows(fault));
+        fault == FaultKind.UNHANDLED_DUPLICATE
+            ? showsRefusedInsert(seen)
+            : seen.alarm().certainty() == Alarm.Certainty.FINDING;
     if (!certain
         || overwritesOtherTable(seen)
         || seen.check() == Check.DEADLOCK
@@ -127,6 +127,18 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names, Su
             && (hasTable(seen.alarm())
                 || overwritesTable(seen)
                 || (fault == FaultKind.JOB_ON_EVERY_REPLICA && seen.shows(fault)));
+  }
+
+  /**
+   * Returns whether a unique key has refused a second insert. The refusal alone is only a note.
+   * With an effect before the insert, the trace shows a check-then-insert that leaves no duplicate
+   * row.
+   */
+  private boolean showsRefusedInsert(Sighting seen) {
+    return seen.shows(FaultKind.UNHANDLED_DUPLICATE)
+        || (seen.alarm().certainty() == Alarm.Certainty.FINDING
+            && seen.shows(FaultKind.CHECK_THEN_INSERT)
+            && !hasTable(seen.alarm()));
   }
 
   /** Only a line or the overwritten table tells which of several suspicions causes a finding. */

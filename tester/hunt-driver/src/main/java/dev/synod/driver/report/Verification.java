@@ -138,10 +138,9 @@ record Verification(
     Sighting example = finding.example();
     if (suspected.fault() == FaultKind.UNHANDLED_DUPLICATE) {
       return example.shows(suspected.fault())
-          || (!example.isLostUpdate()
-              && suspected.callers().stream()
-                  .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
-                  .anyMatch(each -> each.explains(example)));
+          || suspected.callers().stream()
+              .map(each -> SuspectedOperation.of(suspected.fault(), each, report.result()))
+              .anyMatch(each -> each.explains(example));
     }
     if (suspected.fault() != FaultKind.LOST_UPDATE || !example.isLostUpdate()) {
       return true;

@@ -699,13 +699,15 @@ class ReportTest {
     assertThat(json().at("/findings/0/fault").asString()).endsWith(":unhandled-duplicate");
   }
 
-  @Test
+  @ParameterizedTest
   @Large
-  void aLostUpdateIsNotNamedAfterAnUnhandledDuplicateOnItsLine() throws Exception {
-    addWithdrawal(atLine19(Alarm.Certainty.FINDING, FaultKind.LOST_UPDATE, "wallets"));
+  @CsvSource({"LOST_UPDATE", "WRITE_SKEW"})
+  void anotherFaultOnItsLineDoesNotConfirmAnUnhandledDuplicate(FaultKind seen) throws Exception {
+    addWithdrawal(atLine19(Alarm.Certainty.FINDING, seen, "wallets"));
     suspect(FaultKind.UNHANDLED_DUPLICATE, WITHDRAW, "Wallet");
 
     assertThat(json().at("/findings/0").toString()).doesNotContain(":unhandled-duplicate");
+    assertThat(json().at("/suspicions/0/status").asString()).isEqualTo("not-reproduced");
   }
 
   private static Alarm atLine19(Alarm.Certainty certainty, FaultKind kind, String updated) {

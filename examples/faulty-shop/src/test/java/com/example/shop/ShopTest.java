@@ -64,7 +64,7 @@ class ShopTest {
           entry("deadlock", "database deadlock"),
           entry("readSkew", "read skew"),
           entry("staleForm", UNNAMED),
-          entry("deleteAfterCheck", "check-then-act"),
+          entry("deleteAfterCheck", "write skew"),
           entry("callerRetries", "ambiguous commit"),
           entry("catchHidesFailure", "message acknowledged before its effect"),
           entry("oneRowBlocksJob", UNNAMED),

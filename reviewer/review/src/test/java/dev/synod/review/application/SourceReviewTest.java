@@ -79,6 +79,28 @@ class SourceReviewTest {
         .doesNotContain("tloan");
   }
 
+  @Test
+  @Large
+  void withoutJpaASubclassHasAnUnrelatedTable() throws IOException {
+    SourceReview review =
+        review(
+            """
+            @TableName("t_plan") static class Plan { @TableId Long id; int total; }
+            @TableName("t_history") static class History extends Plan {}
+            interface Plans extends BaseMapper<Plan> {}
+            @Autowired Plans plans;
+            @PostMapping @Transactional void add(long id) {
+              Plan plan = plans.selectById(id);
+              plan.total = plan.total + 1;
+              plans.updateById(plan);
+            }
+            """);
+
+    assertThat(review.suspicions().getFirst().callers().getFirst().tables())
+        .contains("tplan")
+        .doesNotContain("thistory");
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 0", "3, 1"})
   void judgesAJobByItsReplicas(int replicas, int suspicions) throws IOException {

@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
@@ -115,20 +114,19 @@ public final class Tables {
   }
 
   /**
-   * Returns a table or entity, with the normalized names that its entity and the entities above and
-   * below it have in annotations. With inheritance, a row may be in the table of any of these.
+   * Returns a table or entity, with the normalized names that its entity and the entities above it
+   * have in annotations. With JPA, a query also loads the entities below it from their tables.
    */
   public Stream<String> namesOf(String table) {
-    Predicate<JavaType> isRelated =
-        type ->
-            entityOf(table)
-                .filter(own -> own.isSubtypeOf(type) || type.isSubtypeOf(own))
-                .isPresent();
-    return Stream.concat(
-        Stream.of(table),
-        entities.entrySet().stream()
-            .filter(each -> isRelated.test(each.getValue()))
-            .map(Map.Entry::getKey));
+    Stream<String> related =
+        entityOf(table).stream()
+            .flatMap(own ->
+                entities.entrySet().stream()
+                    .filter(each ->
+                        own.isSubtypeOf(each.getValue())
+                            || (isManaged(own) && each.getValue().isSubtypeOf(own)))
+                    .map(Map.Entry::getKey));
+    return Stream.concat(Stream.of(table), related);
   }
 
   /** Returns the entities by their simple names, without references to syntax trees. */

@@ -138,7 +138,7 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names, Su
     return seen.shows(FaultKind.UNHANDLED_DUPLICATE)
         || (seen.alarm().certainty() == Alarm.Certainty.FINDING
             && seen.shows(FaultKind.CHECK_THEN_INSERT)
-            && !hasTable(seen.alarm()));
+            && changesInTables(seen.alarm()).noneMatch(each -> each.column().isEmpty()));
   }
 
   /** Only a line or the overwritten table tells which of several suspicions causes a finding. */
@@ -175,12 +175,15 @@ record SuspectedOperation(FaultKind fault, Caller caller, List<String> names, Su
 
   /** A lost update changes a column, whereas an insert after a stale check adds a whole row. */
   private boolean hasTable(Alarm alarm) {
-    List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
-    return alarm.changes().stream()
-        .filter(each ->
+    return changesInTables(alarm)
+        .anyMatch(each ->
             fault
-                != (each.column().isEmpty() ? FaultKind.LOST_UPDATE : FaultKind.CHECK_THEN_INSERT))
-        .anyMatch(each -> tables.contains(stemOf(each.subject())));
+                != (each.column().isEmpty() ? FaultKind.LOST_UPDATE : FaultKind.CHECK_THEN_INSERT));
+  }
+
+  private Stream<Alarm.Change> changesInTables(Alarm alarm) {
+    List<String> tables = caller.tables().stream().map(SuspectedOperation::stemOf).toList();
+    return alarm.changes().stream().filter(each -> tables.contains(stemOf(each.subject())));
   }
 
   /** Two requests that store one value, such as a sold seat, leave no difference in that table. */

@@ -710,13 +710,26 @@ class ReportTest {
     assertThat(json().at("/suspicions/0/status").asString()).isEqualTo("not-reproduced");
   }
 
-  private static Alarm atLine19(Alarm.Certainty certainty, FaultKind kind, String updated) {
+  @ParameterizedTest
+  @Large
+  @CsvSource({"referrals, confirmed", "'', not-reproduced"})
+  void aChangedColumnMayPrecedeARefusedInsertButAnExtraRowRulesItOut(String column, String status)
+      throws Exception {
+    Alarm.Change change = new Alarm.Change("wallet", "id=1", column, "2", "1");
+    addWithdrawal(atLine19(Alarm.Certainty.FINDING, FaultKind.CHECK_THEN_INSERT, "", change));
+    suspect(FaultKind.UNHANDLED_DUPLICATE, WITHDRAW, "Wallet");
+
+    assertThat(json().at("/suspicions/0/status").asString()).isEqualTo(status);
+  }
+
+  private static Alarm atLine19(
+      Alarm.Certainty certainty, FaultKind kind, String updated, Alarm.Change... changes) {
     return new Alarm(
         certainty,
         certainty == Alarm.Certainty.NOTE ? Alarm.Symptom.ERROR : Alarm.Symptom.ROWS,
         "",
         "",
-        List.of(),
+        List.of(changes),
         "",
         new Alarm.Anomaly(Advice.of(kind), ""),
         List.of(at("withdraw", 19)),

@@ -54,7 +54,16 @@ class SignaturesTest {
   };
 
   @ParameterizedTest
-  @ValueSource(strings = {"61a0ad9", "af4c9a05", "4b79ef9e", "43871858", "0a254c921", "edf431041"})
+  @ValueSource(
+      strings = {
+        "61a0ad9",
+        "af4c9a05",
+        "4b79ef9e",
+        "43871858",
+        "0a254c921",
+        "edf431041",
+        "97bf3545d"
+      })
   void everythingThatWasReleasedIsStillThere(String commit) throws IOException {
     byte[] released = released(commit);
     List<String> names = names(released);

@@ -114,6 +114,14 @@ class DynamodbStoredDataTest {
     }
   }
 
+  @Nested
+  class Release97bf3545d extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.tsv";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

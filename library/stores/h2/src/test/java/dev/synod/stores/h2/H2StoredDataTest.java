@@ -6,6 +6,8 @@ import dev.synod.patterns.conformance.StoredDispatch;
 import dev.synod.patterns.conformance.StoredDispatchContract;
 import dev.synod.patterns.conformance.StoredPayloads;
 import dev.synod.patterns.conformance.StoredPayloadsContract;
+import dev.synod.patterns.conformance.StoredRuns;
+import dev.synod.patterns.conformance.StoredRunsContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -125,6 +127,14 @@ class H2StoredDataTest {
     }
   }
 
+  @Nested
+  class Release97bf3545d extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.mv.db.gz";
+    }
+  }
+
   /** What commit 43871858 writes. */
   @Nested
   class Tasks1 implements StoredTasksContract {
@@ -192,6 +202,14 @@ class H2StoredDataTest {
   }
 
   @Nested
+  class Tasks97bf3545d extends Tasksedf431041 implements StoredRunsContract {
+    @Override
+    String recording() {
+      return "tasks-1-97bf3545d.mv.db.gz";
+    }
+  }
+
+  @Nested
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
     @Override
     void upgrade() {
@@ -201,6 +219,14 @@ class H2StoredDataTest {
 
   @Nested
   class Tasksedf431041AfterTheScripts extends Tasksedf431041 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  @Nested
+  class Tasks97bf3545dAfterTheScripts extends Tasks97bf3545d {
     @Override
     void upgrade() {
       createSchemas();
@@ -222,6 +248,7 @@ class H2StoredDataTest {
       StoredTasks.write(store, tasks);
       StoredDispatch.write(tasks);
       StoredPayloads.write(tasks);
+      StoredRuns.write(store, tasks);
       StoredDispatch.moveToTheFuture(connection);
       StoredTasks.moveToTheFuture(connection);
     }

@@ -8,6 +8,8 @@ import dev.synod.patterns.conformance.StoredDispatch;
 import dev.synod.patterns.conformance.StoredDispatchContract;
 import dev.synod.patterns.conformance.StoredPayloads;
 import dev.synod.patterns.conformance.StoredPayloadsContract;
+import dev.synod.patterns.conformance.StoredRuns;
+import dev.synod.patterns.conformance.StoredRunsContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -140,6 +142,14 @@ class MariadbStoredDataTest {
   }
 
   @Nested
+  class Release97bf3545d extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.sql";
+    }
+  }
+
+  @Nested
   class Release0a254c921AfterTheScript extends Release43871858AfterTheScript {
     @Override
     String recording() {
@@ -152,6 +162,14 @@ class MariadbStoredDataTest {
     @Override
     String recording() {
       return "format-1-edf431041.sql";
+    }
+  }
+
+  @Nested
+  class Release97bf3545dAfterTheScript extends Release43871858AfterTheScript {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.sql";
     }
   }
 
@@ -222,6 +240,14 @@ class MariadbStoredDataTest {
   }
 
   @Nested
+  class Tasks97bf3545d extends Tasksedf431041 implements StoredRunsContract {
+    @Override
+    String recording() {
+      return "tasks-1-97bf3545d.sql";
+    }
+  }
+
+  @Nested
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
     @Override
     void upgrade() {
@@ -231,6 +257,14 @@ class MariadbStoredDataTest {
 
   @Nested
   class Tasksedf431041AfterTheScripts extends Tasksedf431041 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  @Nested
+  class Tasks97bf3545dAfterTheScripts extends Tasks97bf3545d {
     @Override
     void upgrade() {
       createSchemas();
@@ -258,6 +292,7 @@ class MariadbStoredDataTest {
       StoredTasks.write(store, tasks);
       StoredDispatch.write(tasks);
       StoredPayloads.write(tasks);
+      StoredRuns.write(store, tasks);
       StoredDispatch.moveToTheFuture(connection);
       StoredTasks.moveToTheFuture(connection);
       StringBuilder dump =

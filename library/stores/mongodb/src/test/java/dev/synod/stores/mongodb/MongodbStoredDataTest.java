@@ -89,6 +89,14 @@ class MongodbStoredDataTest {
     }
   }
 
+  @Nested
+  class Release97bf3545d extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.jsonl";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

@@ -9,6 +9,8 @@ import dev.synod.patterns.conformance.StoredDispatch;
 import dev.synod.patterns.conformance.StoredDispatchContract;
 import dev.synod.patterns.conformance.StoredPayloads;
 import dev.synod.patterns.conformance.StoredPayloadsContract;
+import dev.synod.patterns.conformance.StoredRuns;
+import dev.synod.patterns.conformance.StoredRunsContract;
 import dev.synod.patterns.conformance.StoredTasks;
 import dev.synod.patterns.conformance.StoredTasksContract;
 import dev.synod.patterns.conformance.StoredTransactionsContract;
@@ -136,6 +138,14 @@ class PostgresStoredDataTest {
   }
 
   @Nested
+  class Release97bf3545d extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.sql";
+    }
+  }
+
+  @Nested
   class Release0a254c921AfterTheScript extends Release43871858AfterTheScript {
     @Override
     String recording() {
@@ -148,6 +158,14 @@ class PostgresStoredDataTest {
     @Override
     String recording() {
       return "format-1-edf431041.sql";
+    }
+  }
+
+  @Nested
+  class Release97bf3545dAfterTheScript extends Release43871858AfterTheScript {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.sql";
     }
   }
 
@@ -220,6 +238,14 @@ class PostgresStoredDataTest {
   }
 
   @Nested
+  class Tasks97bf3545d extends Tasksedf431041 implements StoredRunsContract {
+    @Override
+    String recording() {
+      return "tasks-1-97bf3545d.sql";
+    }
+  }
+
+  @Nested
   class Tasks0a254c921AfterTheScripts extends Tasks0a254c921 {
     @Override
     void upgrade() {
@@ -229,6 +255,14 @@ class PostgresStoredDataTest {
 
   @Nested
   class Tasksedf431041AfterTheScripts extends Tasksedf431041 {
+    @Override
+    void upgrade() {
+      createSchemas();
+    }
+  }
+
+  @Nested
+  class Tasks97bf3545dAfterTheScripts extends Tasks97bf3545d {
     @Override
     void upgrade() {
       createSchemas();
@@ -250,6 +284,7 @@ class PostgresStoredDataTest {
       StoredTasks.write(store, tasks);
       StoredDispatch.write(tasks);
       StoredPayloads.write(tasks);
+      StoredRuns.write(store, tasks);
       StoredDispatch.moveToTheFuture(connection);
       StoredData.moveToTheFuture(connection);
       StoreDatabase.execute(

@@ -120,6 +120,14 @@ class RedisStoredDataTest {
     }
   }
 
+  @Nested
+  class Release97bf3545d extends Release43871858 {
+    @Override
+    String recording() {
+      return "format-1-97bf3545d.txt";
+    }
+  }
+
   @Test
   @Tag("recording")
   void recordWhatThisVersionWrites() throws Exception {

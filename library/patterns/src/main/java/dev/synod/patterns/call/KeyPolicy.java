@@ -73,11 +73,11 @@ final class KeyPolicy {
           """
           Requests to '%s' take effect once only under these conditions, which Synod cannot check:
             - The service honors each idempotency key for %s (key-lifetime).
-            - The HTTP client follows no redirects, which can turn a POST into a successful GET.
+            - A client without the interceptor follows no redirect, which can turn a POST into a GET.
             - An attempt sends no request again after a lost response; only the call does.
             - HttpCalls.requireAvailable gets each response to a request with a key, and no other.
-            - Code that skips finished requests in a retry gives each request its own name or key.
-            - A compensation repeats its action's request only with the unchanged step key.
+            - Each request has its own name in keyFor, which is the same in every attempt.
+            - A compensation repeats its action's request only with the action's key.
             - No client reuses the key of an idempotent request, even after its retention.\
           """
               .formatted(

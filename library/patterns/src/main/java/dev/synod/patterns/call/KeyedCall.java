@@ -3,6 +3,8 @@ package dev.synod.patterns.call;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.work.KeyDigest;
 import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.RequestResults;
+import dev.synod.patterns.work.RequestResults.Result;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.Run.EarlierAttempts;
 import dev.synod.patterns.work.StrictMode;
@@ -51,8 +53,8 @@ final class KeyedCall {
   private final KeyPolicy keys;
   private final String key;
   private final String target;
-  private final Optional<KeyedRequests> requests = UnitOfWork.current().requests();
-  private final Optional<Run> run = requests.map(KeyedRequests::run);
+  private final Optional<KeyedRequests> requests;
+  private final Optional<Run> run;
   private final long beganNanos;
   private final Optional<Long> earlierCall;
   private final boolean wasUnanswered;
@@ -61,6 +63,7 @@ final class KeyedCall {
   /** The attempts of this call that may have taken effect, including the running ones. */
   private final AtomicInteger arrivals = new AtomicInteger();
 
+  private volatile @Nullable Transmission lastTransmission;
   private volatile boolean answered;
   private volatile boolean isAmbiguityReported;
 
@@ -124,10 +127,14 @@ final class KeyedCall {
 
     volatile Latest latest = Latest.UNSEEN;
 
+    /** Whether Synod has seen a response in this attempt that is no result. */
+    volatile boolean hasSeenDoubt;
+
     /** Replaces the latest request. A later request never disproves the effect of an earlier. */
     void advance(Latest next) {
       Outcome earlier = latest.outcome();
       if (earlier == Outcome.IN_DOUBT) {
+        hasSeenDoubt = true;
         followsArrival = true;
       }
       if (earlier.showsArrival()) {
@@ -149,7 +156,7 @@ final class KeyedCall {
       boolean isRepeated = latest.outcome() == Outcome.DECLINED && latest.status() == status;
       advance(new Latest(Outcome.IN_DOUBT, status, retryAfter));
       // Clients throw for no redirect, although only these two say that the request was processed.
-      if (status / 100 == 3 && status != 303 && status != 304 && StrictMode.isEnabled()) {
+      if (status / 100 == 3 && status != 303 && status != 304 && checksRedirects()) {
         throw new UnavailableException(
             "status " + status + " is a redirect, and not the request's result. Correct the URL");
       }
@@ -285,6 +292,8 @@ final class KeyedCall {
     this.keys = keys;
     this.key = key;
     this.target = target;
+    this.requests = KeyedRequests.sending(key);
+    this.run = requests.map(KeyedRequests::run);
     this.beganNanos = policy.deadlines().host().nanoTime();
     this.earlierCall = requests.flatMap(attempt -> attempt.firstArrival(key));
     this.wasUnanswered = keys.isUnanswered(key);
@@ -300,6 +309,14 @@ final class KeyedCall {
     }
   }
 
+  /** Records that the request of the calling thread's attempt has a response, but no result. */
+  static void recordDoubt(int status) {
+    Transmission current = CURRENT.get();
+    if (current != null) {
+      current.advance(new Latest(Outcome.IN_DOUBT, status, Duration.ZERO));
+    }
+  }
+
   /** Runs the attempts, each of which passes through {@link #transmit}. */
   <T extends @Nullable Object, X extends Exception> T run(Attempt<T, X> attempts) throws X {
     requests.ifPresent(KeyedRequests::requireNotStopped);
@@ -307,11 +324,18 @@ final class KeyedCall {
     if (requests.filter(KeyedRequests::isStored).isPresent()) {
       keys.reportAssumptions(policy.service());
     }
+    // Another thread is in no loop of the attempt, so its repetitions would look like new requests.
     Optional<KeyedRequests.Request> own =
-        requests.filter(it -> it.run().isOwnKey(key)).map(this::addWithOwnKey);
+        UnitOfWork.current()
+            .requests()
+            .filter(it -> it.run().isOwnKey(key))
+            .map(this::addWithOwnKey);
     Scope running = keys.countAsRunning(key);
+    boolean isJudgedByApplication = false;
     try (running) {
-      return attempts.run();
+      T result = attempts.run();
+      isJudgedByApplication = true;
+      return result;
     } catch (CallRefusedException refused) {
       // A refusal tells the caller that the request has had no effect.
       boolean hasSent = arrivals.get() > 0 || (enclosing != null && enclosing.hasSent(key));
@@ -322,7 +346,11 @@ final class KeyedCall {
             refused);
       }
       throw refused;
+    } catch (Exception failure) {
+      isJudgedByApplication = mayPassForRefusal(failure);
+      throw failure;
     } finally {
+      recordResult(isJudgedByApplication);
       boolean arrived = arrivals.get() > 0;
       if (arrived) {
         requests.ifPresent(attempt -> attempt.recordArrival(key, beganNanos));
@@ -336,17 +364,39 @@ final class KeyedCall {
     }
   }
 
-  /** The key of a whole run cannot tell a second request from a retry of the first. */
+  /**
+   * Tells the run what became of the key.
+   *
+   * @param isPassedOn whether the application gets a value or a client's own exception
+   */
+  private void recordResult(boolean isPassedOn) {
+    RequestResults results = requests.map(KeyedRequests::results).orElse(null);
+    if (results == null) {
+      return;
+    }
+    Transmission last = lastTransmission;
+    Result withoutResult = arrivals.get() > 0 ? Result.UNANSWERED : Result.NOT_SENT;
+    switch (last == null ? Outcome.NOT_SENT : last.latest.outcome()) {
+      case DELEGATED -> results.recordReplaced(key);
+      case DECLINED -> results.record(key, Result.DECLINED, false);
+      case ANSWERED -> results.record(key, Result.SUCCEEDED, isPassedOn);
+      case UNSEEN ->
+          results.record(key, withoutResult, isPassedOn && last != null && !last.hasSeenDoubt);
+      case NOT_SENT, THROTTLED, IN_DOUBT -> results.record(key, withoutResult, false);
+    }
+  }
+
+  /** A key of the run cannot tell a second request from a retry of the first. */
   private KeyedRequests.Request addWithOwnKey(KeyedRequests attempt) {
     return attempt.addByKey(
         KeyDigest.of(List.of(policy.service(), target, key)),
         true,
         "",
         () ->
-            ("Two requests have the key of the whole task or step, so the second was not sent."
-                 + " Append a different suffix to the key of each. The first may have taken effect,"
-                 + " and a suffix gives it a new key: make the code skip it before you retry, or"
-                 + " finish the work by hand. Requests to '%s' %s")
+            ("Two requests have the same idempotency key, so the second was not sent. Give each its"
+                 + " own name in keyFor. The first may have taken effect, and a new name gives it a"
+                 + " new key: make the code skip it before you retry, or finish the work by hand."
+                 + " Requests to '%s' %s")
                 .formatted(policy.service(), target)
                 .strip());
   }
@@ -358,6 +408,7 @@ final class KeyedCall {
     }
     Transmission previous = CURRENT.get();
     Transmission transmission = new Transmission();
+    lastTransmission = transmission;
     CURRENT.set(transmission);
     try {
       T result = attempt.run();
@@ -382,6 +433,9 @@ final class KeyedCall {
 
   private static void requireResultIn(HttpResponse<?> response) {
     try {
+      if (response.previousResponse().isPresent()) {
+        Redirects.requireResult(Redirects.exchangesOf(response));
+      }
       HttpCalls.requireResult(response.statusCode(), response.headers()::firstValue);
     } catch (UnavailableException unknown) {
       throw new UncheckedIOException(unknown);
@@ -417,6 +471,11 @@ final class KeyedCall {
   private static Stream<Throwable> causesOf(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(UnavailableException.MAX_CAUSES);
+  }
+
+  /** Programs outside strict mode keep getting redirects, unless they use a key of their run. */
+  private boolean checksRedirects() {
+    return StrictMode.isEnabled() || run.filter(it -> it.isOwnKey(key)).isPresent();
   }
 
   private boolean followsEarlierCall() {
@@ -459,12 +518,14 @@ final class KeyedCall {
     boolean inThisAttempt =
         (followsArrival || earlierCall.isPresent())
             && Duration.ofNanos(sentNanosAgo).compareTo(safe) > 0;
-    boolean inEarlierAttempt =
-        run.filter(it ->
-                it.hasAttemptOlderThan(safe) || (isInherited && it.hasInheritedKeyOlderThan(safe)))
-            .isPresent();
-    if (inThisAttempt || inEarlierAttempt) {
-      var expired = UnsafeRequestException.expired(policy.service(), key, lifetime);
+    boolean inOwnRun = inThisAttempt || run.filter(it -> it.hasAttemptOlderThan(safe)).isPresent();
+    if (inOwnRun
+        || run.filter(it -> isInherited && it.hasInheritedKeyOlderThan(safe)).isPresent()) {
+      var ofKey = UnsafeRequestException.expired(policy.service(), key, lifetime);
+      var expired =
+          inOwnRun
+              ? ofKey
+              : ofKey.withAdvice("A request that the action never sends needs compensationKeyFor.");
       throw requests.map(attempt -> attempt.stop(expired)).orElse(expired);
     }
   }

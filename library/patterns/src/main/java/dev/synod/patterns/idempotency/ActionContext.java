@@ -1,9 +1,16 @@
 package dev.synod.patterns.idempotency;
 
 import dev.synod.patterns.lease.Lease;
-import dev.synod.patterns.work.Run;
+import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.NamedKeys;
+import dev.synod.patterns.work.TakenKeys;
+import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a running idempotent action access to its fencing token, its remaining lease time, and
@@ -15,16 +22,45 @@ public final class ActionContext {
   private final IdempotencyKey key;
   private final long token;
   private final Optional<Lease> lease;
-  private final Run run;
+  private final StoreId store;
+  private final boolean hasRunKeys;
+  private volatile @Nullable TakenKeys keys;
   private volatile boolean startsWithCall;
 
   ActionContext(
-      IdempotencyScope scope, IdempotencyKey key, long token, Optional<Lease> lease, Run run) {
+      IdempotencyScope scope,
+      IdempotencyKey key,
+      long token,
+      Optional<Lease> lease,
+      StoreId store,
+      boolean hasRunKeys) {
     this.scope = scope;
     this.key = key;
     this.token = token;
     this.lease = lease;
-    this.run = run;
+    this.store = store;
+    this.hasRunKeys = hasRunKeys;
+  }
+
+  /**
+   * Returns the context of the action or {@code @Idempotent} method that the calling thread runs.
+   * The context can be passed to other threads.
+   *
+   * @throws IllegalStateException if the thread runs no such action, or a saga step within one
+   */
+  public static ActionContext current() {
+    if (UnitOfWork.current().requests().map(KeyedRequests::run).orElse(null)
+        instanceof RequestRun request) {
+      return request.context();
+    }
+    throw new IllegalStateException(
+        "this thread runs no @Idempotent method, or the request has no idempotency key. Call"
+            + " ActionContext.current() in the method's own thread, and pass the result on. In a"
+            + " task or a saga step, call keyFor on its Task or StepKey");
+  }
+
+  void begin(TakenKeys ofAttempt) {
+    keys = ofAttempt;
   }
 
   /**
@@ -79,13 +115,44 @@ public final class ActionContext {
   }
 
   /**
+   * Returns the idempotency key for one request of this action. The key is the same in all
+   * attempts, in any thread and on any instance. Send it with the request, as in the header {@code
+   * Idempotency-Key}.
+   *
+   * <p>The key derives from the store's ID, the scope and the client's key. A client that reuses
+   * its key after the retention period therefore causes the same keys again.
+   *
+   * @param name identifies the request among those of the action, such as {@code charge} or the ID
+   *     of an item. It must be the same in all attempts.
+   * @throws IllegalArgumentException if the name is blank
+   * @throws IllegalStateException if the attempt has ended and has recorded that it sent nothing
+   * @throws dev.synod.patterns.store.StoreException if the store's ID cannot be read; each process
+   *     reads it once
+   */
+  public UUID keyFor(String name) {
+    return Objects.requireNonNull(keys).take(namedKeys(store.get()), name);
+  }
+
+  /** A process that has not read the store's ID has given out no key. */
+  boolean isNamedKey(String sent) {
+    return store.ifRead().filter(id -> namedKeys(id).contains(sent)).isPresent();
+  }
+
+  /** A rollback leaves no record of the mode, so the keys must not depend on strict mode. */
+  private NamedKeys namedKeys(String storeId) {
+    return new NamedKeys(List.of("request", IdempotencyKeyGenerator.storeKey(scope, key), storeId));
+  }
+
+  /**
    * Returns an idempotency key for a call to a downstream service. The key is the same on every
-   * attempt. With {@code synod.strict=true}, it also differs between stores.
+   * attempt. With {@code synod.strict=true}, it also differs between stores. New code uses {@link
+   * #keyFor}, whose keys differ from these.
    *
    * @param step a name for the call that is unique within the action
    */
   public IdempotencyKey downstreamKey(String step) {
-    String name = run.id().map(id -> id + "\0" + step).orElse(step);
+    Objects.requireNonNull(keys).takeRunKey();
+    String name = hasRunKeys ? store.get() + "\0" + step : step;
     return IdempotencyKeyGenerator.downstream(scope, key, name);
   }
 }

@@ -63,6 +63,9 @@ final class Execution<T> {
 
   private Rerun rerun = Rerun.WITH_CONTENT_KEYS;
 
+  /** Whether the action has failed, and no attempt has taken a key or made a call. */
+  private boolean isUnsent;
+
   Execution(
       Idempotency idempotency,
       IdempotencyScope scope,
@@ -195,7 +198,7 @@ final class Execution<T> {
         replaced
             .filter(entry -> !entry.released() && isKept(entry))
             .map(entry -> RequestRecord.decode(storeKey, entry.value()));
-    description = unfinished.flatMap(RequestRecord::description).or(() -> description);
+    description = earlierSender().flatMap(RequestRecord::description).or(() -> description);
     boolean runsAgain = options.recovery() == Recovery.RUN_AGAIN && !idempotency.isJoined();
     Rerun withRunKeys = runsAgain ? Rerun.WITH_RUN_KEYS : Rerun.WITH_RUN_KEYS_IF_ENABLED;
     rerun = hasRunKeys() ? withRunKeys : Rerun.WITH_CONTENT_KEYS;
@@ -207,14 +210,20 @@ final class Execution<T> {
         .orElseGet(StrictMode::isEnabled);
   }
 
-  private Run currentRun() {
+  /** Returns the record of the earlier attempts, unless it shows that they have sent nothing. */
+  private Optional<RequestRecord> earlierSender() {
+    return unfinished.filter(earlier -> !earlier.isUnsent());
+  }
+
+  private Run currentRun(ActionContext context) {
     EarlierAttempts withoutRecord =
         idempotency.isJoined() ? EarlierAttempts.UNRECORDED : EarlierAttempts.NONE;
     return new RequestRun(
         storeKey,
+        context,
         hasRunKeys() ? Optional.of(idempotency.storeId()) : Optional.empty(),
-        unfinished.isPresent() ? EarlierAttempts.POSSIBLE : withoutRecord,
-        unfinished.flatMap(RequestRecord::description).flatMap(RequestDescription::started),
+        earlierSender().isPresent() ? EarlierAttempts.POSSIBLE : withoutRecord,
+        earlierSender().flatMap(RequestRecord::description).flatMap(RequestDescription::started),
         leases.host());
   }
 
@@ -266,7 +275,7 @@ final class Execution<T> {
   }
 
   private Bytes record(StoredOutcome outcome) {
-    return new RequestRecord(fingerprint, outcome, description, rerun).encode();
+    return new RequestRecord(fingerprint, outcome, description, rerun, isUnsent).encode();
   }
 
   /** Refuses a request with another fingerprint for as long as the record is kept. */
@@ -337,16 +346,26 @@ final class Execution<T> {
 
   private RunResult<T> ran(IdempotentAction<T> action, Lease lease) {
     Optional<Lease> kept = idempotency.isJoined() ? Optional.empty() : Optional.of(lease);
-    Run run = currentRun();
-    ActionContext context = new ActionContext(scope, key, lease.token(), kept, run);
+    ActionContext context =
+        new ActionContext(scope, key, lease.token(), kept, idempotency.storeId(), hasRunKeys());
     UnitOfWork.current().recordWrite();
-    UnitOfWork unit = UnitOfWork.current().attemptOf(run);
-    RunResult<T> ran = ran(action, context, unit);
-    // The rollback of a joined transaction releases the key in any case.
-    return idempotency.isJoined()
-        ? ran
-        : keepingDoubt(
-            checked(ran, context, unit.calls().orElseThrow()), unit.requests().orElseThrow());
+    UnitOfWork unit = UnitOfWork.current().attemptOf(currentRun(context));
+    KeyedRequests requests = unit.requests().orElseThrow();
+    context.begin(requests.keys());
+    RunResult<T> ran;
+    try {
+      ran = ran(action, context, unit);
+    } finally {
+      requests.keys().end();
+    }
+    if (idempotency.isJoined()) {
+      return ran; // The rollback of a joined transaction releases the key in any case.
+    }
+    isUnsent =
+        ran.outcome() instanceof Outcome.Unresolved
+            && earlierSender().isEmpty()
+            && requests.sealIfUnused();
+    return keepingDoubt(checked(ran, context, unit.calls().orElseThrow()), requests);
   }
 
   /**
@@ -355,7 +374,7 @@ final class Execution<T> {
   private RunResult<T> keepingDoubt(RunResult<T> ran, KeyedRequests requests) {
     if (ran.outcome() instanceof Outcome.Retry<T>(String reason)
         && hasRunKeys()
-        && (requests.anyMayHaveArrived() || unfinished.isPresent())) {
+        && (requests.anyMayHaveArrived() || earlierSender().isPresent())) {
       rerun = Rerun.RELEASED;
       return ran.as(ran(new StoredOutcome.Open(reason), ran.outcome()));
     }

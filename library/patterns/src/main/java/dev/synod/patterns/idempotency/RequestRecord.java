@@ -19,12 +19,15 @@ import java.util.stream.Stream;
  * @param outcome its state
  * @param description dropped unless the request is running or unresolved
  * @param rerun how the request may run again; dropped with the description
+ * @param isUnsent whether all attempts have failed without taking a key or making a call. Earlier
+ *     releases drop this mark when they claim the request.
  */
 record RequestRecord(
     Fingerprint fingerprint,
     StoredOutcome outcome,
     Optional<RequestDescription> description,
-    Rerun rerun) {
+    Rerun rerun,
+    boolean isUnsent) {
 
   /**
    * How an unfinished request may run again. Each kind is stored as a version of the record.
@@ -52,6 +55,7 @@ record RequestRecord(
   private static final int DESCRIPTION = 1;
   private static final int EQUIVALENT = 2;
   private static final int RUN_KEYS = 3;
+  private static final int UNSENT = 4;
   private static final long NO_TIME = Long.MIN_VALUE;
   private static final int TYPICAL_BYTES = 192;
 
@@ -60,6 +64,16 @@ record RequestRecord(
       description = Optional.empty();
       rerun = Rerun.WITH_CONTENT_KEYS;
     }
+    // A record has room for one last byte, and a request that waits for an operator needs no mark.
+    isUnsent = isUnsent && description.isPresent() && rerun != Rerun.WITH_RUN_KEYS_IF_ENABLED;
+  }
+
+  RequestRecord(
+      Fingerprint fingerprint,
+      StoredOutcome outcome,
+      Optional<RequestDescription> description,
+      Rerun rerun) {
+    this(fingerprint, outcome, description, rerun, false);
   }
 
   RequestRecord(Fingerprint fingerprint, StoredOutcome outcome) {
@@ -80,6 +94,8 @@ record RequestRecord(
         }
         if (rerun == Rerun.WITH_RUN_KEYS_IF_ENABLED) {
           out.writeByte(RUN_KEYS);
+        } else if (isUnsent) {
+          out.writeByte(UNSENT);
         }
       }
     } catch (IOException impossible) {
@@ -163,9 +179,13 @@ record RequestRecord(
       if (in.available() > FINGERPRINT && in.read() == EQUIVALENT) {
         fingerprint = fingerprint.or(Fingerprint.stored(Bytes.of(in.readNBytes(FINGERPRINT))));
       }
-      boolean isMarked = in.available() == 1 && in.read() == RUN_KEYS;
+      int mark = in.available() == 1 ? in.read() : 0;
       return new RequestRecord(
-          fingerprint, outcome, description, isMarked ? Rerun.WITH_RUN_KEYS_IF_ENABLED : rerun);
+          fingerprint,
+          outcome,
+          description,
+          mark == RUN_KEYS ? Rerun.WITH_RUN_KEYS_IF_ENABLED : rerun,
+          mark == UNSENT);
     } catch (IOException broken) {
       throw new IllegalStateException(
           "record '%s' (%s) is truncated or corrupt".formatted(key, value), broken);

@@ -11,10 +11,11 @@ import java.util.Optional;
  * The run of an idempotent action.
  *
  * @param store present if the run has the keys of strict mode
- * @param started when an earlier attempt began, if that is stored
+ * @param started when the first attempt began that may have sent a request, if that is stored
  */
 record RequestRun(
     String storeKey,
+    ActionContext context,
     Optional<StoreId> store,
     EarlierAttempts earlierAttempts,
     Optional<Instant> started,
@@ -29,6 +30,11 @@ record RequestRun(
   @Override
   public Optional<String> id() {
     return store.map(StoreId::get);
+  }
+
+  @Override
+  public boolean isOwnKey(String key) {
+    return context.isNamedKey(key);
   }
 
   @Override

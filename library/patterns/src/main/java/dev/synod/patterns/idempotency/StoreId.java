@@ -44,6 +44,11 @@ final class StoreId {
     return known;
   }
 
+  /** Returns the ID if this process has read it. */
+  Optional<String> ifRead() {
+    return Optional.ofNullable(id);
+  }
+
   private String load() {
     Limits limits = leases.store().capabilities().limits();
     Bytes value = Bytes.utf8(HexFormat.of().toHexDigits(leases.host().randomLong()));

@@ -4,6 +4,7 @@ import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.LibraryStep;
+import dev.synod.patterns.saga.StepFailure.UnsettledEffectException;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.work.Deadline;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupAttempt<T> {
 
+  private final SagaRunner<T> runner;
   private final Host host;
   private final Saga<T> saga;
   private final Step.Group<T> group;
@@ -61,6 +63,9 @@ final class GroupAttempt<T> {
     volatile @Nullable T result;
     volatile @Nullable Throwable thrown;
 
+    /** Whether the branch has failed without taking a key or making a call. */
+    volatile boolean isUnsent;
+
     Branch(int index, StuckSteps stuck, String id) {
       this.index = index;
       this.step = group.branches().get(index);
@@ -71,6 +76,7 @@ final class GroupAttempt<T> {
       StepKey key = run.key();
       UnitOfWork own = UnitOfWork.NONE.attemptOf(run);
       KeyedRequests requests = own.requests().orElseThrow();
+      requests.keys().lendTo(key, run.id());
       try {
         call.begin();
         Scope restored = DiagnosticContext.INSTALLED.restore(saga.name(), context);
@@ -89,8 +95,10 @@ final class GroupAttempt<T> {
           result = data;
         }
       } catch (Throwable failure) { // Errors count too: the step may have had its effect.
+        isUnsent = requests.sealIfUnused();
         thrown = requests.decisiveFailure(failure);
       } finally {
+        runner.endAttempt(requests);
         call.end();
       }
     }
@@ -126,14 +134,14 @@ final class GroupAttempt<T> {
    * @param runs returns the run of the branch with a name
    */
   GroupAttempt(
-      Host host,
-      StuckSteps stuck,
+      SagaRunner<T> runner,
       Saga<T> saga,
       Step.Group<T> group,
       String id,
       Progress start,
       Function<String, StepRun> runs) {
-    this.host = host;
+    this.runner = runner;
+    this.host = runner.leases().host();
     this.saga = saga;
     this.group = group;
     this.start = start;
@@ -141,11 +149,12 @@ final class GroupAttempt<T> {
     this.deadline = host.nanoTime() + saga.stepTimeout().toNanos();
     Map<String, String> context = start.texts().context();
     for (int index : start.group().pending(group.branches().size())) {
-      Branch branch = new Branch(index, stuck, id);
+      Branch branch = new Branch(index, runner.stuck, id);
       StepRun run = runs.apply(branch.step.name());
       branches.add(branch);
       try {
-        branch.thread = stuck.startThread("step " + run.key(), () -> branch.run(run, context));
+        branch.thread =
+            runner.stuck.startThread("step " + run.key().text(), () -> branch.run(run, context));
       } catch (RuntimeException | Error noThread) {
         branch.thrown = noThread;
       }
@@ -204,6 +213,11 @@ final class GroupAttempt<T> {
     return false;
   }
 
+  /** Returns whether a branch of this attempt may have sent a request. */
+  boolean mayHaveSent() {
+    return branches.stream().anyMatch(branch -> !branch.isUnsent);
+  }
+
   private Result result(Limits limits) {
     Progress progress = start;
     List<StepFailure> failures = new ArrayList<>();
@@ -218,6 +232,8 @@ final class GroupAttempt<T> {
         progress = next.with(next.group().finishing(List.of(branch.index)));
       } catch (HandOverException lossy) {
         throw lossy;
+      } catch (UnsettledEffectException unstorable) {
+        failures.add(new StepFailure(branch.step.name(), unstorable));
       } catch (Throwable conflict) { // The merge function and the codec are application code.
         failures.add(new StepFailure(branch.step.name(), mergeFailure(progress, conflict)));
       }
@@ -226,7 +242,7 @@ final class GroupAttempt<T> {
       return new Result(progress, failures);
     }
     failures.sort(
-        Comparator.comparing((StepFailure failure) -> failure.unsafeRequest().isEmpty())
+        Comparator.comparing((StepFailure failure) -> !failure.needsOperator())
             .thenComparing(failure -> !failure.isPermanent()));
     GroupProgress marks =
         progress
@@ -236,13 +252,13 @@ final class GroupAttempt<T> {
     return new Result(progress.with(marks), failures);
   }
 
-  private Progress merged(Progress progress, T result, Limits limits) {
+  private Progress merged(Progress progress, T result, Limits limits)
+      throws UnsettledEffectException {
     T merged = group.merge().merge(decode(input), decode(progress), result);
     Objects.requireNonNull(merged, "the merge returned null");
     // One branch can move a record that another has removed, so all changes apply to the start.
-    Progress next = new SagaData<>(saga.codec(), start).replacedBy(merged).with(progress.group());
-    next.check(limits);
-    return next;
+    return SagaData.storable(() -> new SagaData<>(saga.codec(), start).replacedBy(merged), limits)
+        .with(progress.group());
   }
 
   private Exception mergeFailure(Progress progress, Throwable conflict) {

@@ -3,9 +3,12 @@ package dev.synod.patterns.saga;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.idempotency.VersionMismatchException;
 import dev.synod.patterns.idempotency.VersionedData;
+import dev.synod.patterns.saga.StepFailure.UnsettledEffectException;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.store.Limits;
 import dev.synod.patterns.work.StrictMode;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The data of a saga, which other versions of the application also read and write. */
 record SagaData<T>(ResultCodec<T> codec, Progress progress) {
@@ -32,6 +35,24 @@ record SagaData<T>(ResultCodec<T> codec, Progress progress) {
     return VersionedData.encode(codec, before).equals(progress.data())
         ? progress.with(codec, result)
         : replacedBy(result);
+  }
+
+  /**
+   * Returns the progress with the result of an action.
+   *
+   * @throws UnsettledEffectException if the result cannot be encoded, or is too large
+   */
+  static Progress storable(Supplier<Progress> encoding, Limits limits)
+      throws UnsettledEffectException {
+    try {
+      Progress encoded = encoding.get();
+      encoded.check(limits);
+      return encoded;
+    } catch (HandOverException lossy) {
+      throw lossy;
+    } catch (RuntimeException unstorable) {
+      throw UnsettledEffectException.unstorable(unstorable);
+    }
   }
 
   /** Why only another version may continue the saga, even if this one can decode its data. */

@@ -383,6 +383,11 @@ public final class SagaOperator {
         next = next.with(next.run().withActionSince(next.run().since()));
       }
     }
+    if (next.attempt().failed()) {
+      next =
+          StoredRequests.add(
+              next, staysAtStep ? StoredRequests.of(progress) : EarlierRequests.NOTHING);
+    }
     if (dryRun) {
       return true;
     }

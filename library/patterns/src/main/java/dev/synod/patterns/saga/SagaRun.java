@@ -10,6 +10,7 @@ import dev.synod.patterns.lease.Lease;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.saga.Progress.Phase;
 import dev.synod.patterns.saga.Saga.Kind;
+import dev.synod.patterns.saga.StepFailure.UnsettledEffectException;
 import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.Guard;
 import dev.synod.patterns.store.Limits;
@@ -20,7 +21,6 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.work.Deadline;
 import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.UnitOfWork;
-import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -61,8 +61,8 @@ final class SagaRun<T> {
   private Keeper keeper;
   private boolean alone;
 
-  /** Whether an interrupt has ended an attempt of the current step without counting it. */
-  private boolean wasInterrupted;
+  /** What the ended attempts of the current step may have sent. */
+  private EarlierRequests sent;
 
   /** The backoff before the next attempt, which whichever thread continues has to wait for. */
   private long backoffNanos = NO_BACKOFF;
@@ -102,6 +102,7 @@ final class SagaRun<T> {
     this.progress = progress;
     this.data = data;
     this.takenOver = takenOver;
+    this.sent = StoredRequests.before(progress);
     this.entry = lease.entry();
     this.keeper = lease.keep(loss -> {});
   }
@@ -267,17 +268,20 @@ final class SagaRun<T> {
   private void runGroup(Step.Group<T> group) throws InterruptedException, RunStoppedException {
     if (branches == null) {
       progress = new SagaData<>(saga.codec(), progress).recoded();
+      beginAttempt(group);
       branches =
           new GroupAttempt<>(
-              leases.host(),
-              runner.stuck,
+              runner,
               saga,
               group,
               id,
               progress,
               name -> runOf(group, progress.key(saga.name(), id, name)));
     }
-    Optional<GroupAttempt.Result> ended = branches.await(options.lease(), limits());
+    GroupAttempt<T> attempt = branches;
+    EarlierRequests before = sent;
+    sent = before.after(true); // until all branches have returned
+    Optional<GroupAttempt.Result> ended = attempt.await(options.lease(), limits());
     if (ended.isEmpty()) {
       return; // The caller's deadline has passed, so a background thread awaits the branches.
     }
@@ -287,21 +291,24 @@ final class SagaRun<T> {
     if (result.failures().isEmpty()) {
       write(reached.advanced());
     } else {
+      sent = before.after(attempt.mayHaveSent());
       failed(group, reached, result.failures());
     }
     data = saga.codec().decode(progress.data(), progress.version());
   }
 
   private void runSingle(Step.Single<T> step) throws InterruptedException, RunStoppedException {
+    beginAttempt(step);
     StepKey key = progress.key(saga.name(), id, step.name());
     StuckSteps.Call call = runner.stuck.call(id, step.name(), progress.phase().isForward());
     StepLimit limit =
-        StepLimit.begin(leases.host(), key.toString(), saga.stepTimeout(), call, keeper::stop);
+        StepLimit.begin(leases.host(), key.text(), saga.stepTimeout(), call, keeper::stop);
     T result = data;
     Progress next;
     UnitOfWork around = isPromised(step) ? UnitOfWork.NONE : UnitOfWork.current();
     UnitOfWork attempt = around.attemptOf(runOf(step, key)).timingOutAt(limit.deadline());
     KeyedRequests requests = attempt.requests().orElseThrow();
+    requests.keys().lendTo(key, progress.run().id());
     Scope unit = enterStep(step, attempt);
     try (unit) {
       call.begin();
@@ -314,7 +321,8 @@ final class SagaRun<T> {
       }
       requests.requireNotStopped();
     } catch (Throwable thrown) { // errors too: the step may have had its effect
-      threw(step, requests.decisiveFailure(thrown), limit.end());
+      boolean timedOut = limit.end();
+      threw(step, recordFailure(step, requests, requests.decisiveFailure(thrown)), timedOut);
       return;
     }
     limit.end();
@@ -322,12 +330,33 @@ final class SagaRun<T> {
     data = result; // only after the write: outcomes must show only stored data
   }
 
+  /** Moves the start of the keys' lifetime to a retry whose earlier attempts have sent nothing. */
+  private void beginAttempt(Step<T> step) {
+    if (progress.attempt().number() > 1 && !isRepeated(step)) {
+      progress = progress.with(progress.run().withSince(runner.timeOfDay()));
+    }
+  }
+
+  /** Notes what a failed attempt has sent, and returns the failure that decides what follows. */
+  private Throwable recordFailure(Step<T> step, KeyedRequests requests, Throwable failure) {
+    if (step.kind() != Kind.PIVOT) {
+      sent = sent.after(!requests.sealIfUnused());
+      return failure;
+    }
+    Optional<String> contradiction =
+        failure instanceof StepRefusedException ? sent.contradiction(requests) : Optional.empty();
+    sent = contradiction.isPresent() ? EarlierRequests.SETTLED : sent.afterPivot(requests);
+    return contradiction
+        .<Throwable>map(request -> UnsettledEffectException.refused(request, failure))
+        .orElse(failure);
+  }
+
   private void threw(Step.Single<T> step, Throwable failure, boolean timedOut)
       throws InterruptedException, RunStoppedException {
     if (failure instanceof HandOverException lossy) {
       throw lossy;
     }
-    if (timedOut && !(failure instanceof UnsafeRequestException)) {
+    if (timedOut && !new StepFailure(step.name(), failure).needsOperator()) {
       write(progress); // renews the lease, whose keeper the timeout has stopped
       failed(step, StepFailure.timeout(step.name(), saga.stepTimeout(), failure));
     } else if (failure instanceof InterruptedException interrupt) {
@@ -337,13 +366,14 @@ final class SagaRun<T> {
     }
   }
 
-  /** After a takeover, the store may have lost the start of any step that can be compensated. */
   private StepRun runOf(Step<T> step, StepKey key) {
-    boolean isRepeated =
-        progress.attempt().number() > 1
-            || wasInterrupted
-            || (takenOver && step.kind() == Kind.COMPENSABLE && SagaRunner.mayLoseProgress(leases));
-    return new StepRun(key, progress, isRepeated, runner::timeOfDay);
+    return new StepRun(key, progress, isRepeated(step), runner::timeOfDay);
+  }
+
+  /** After a takeover, the store may have lost the start of any step that can be compensated. */
+  private boolean isRepeated(Step<T> step) {
+    return sent.mayHaveSent()
+        || (takenOver && step.kind() == Kind.COMPENSABLE && SagaRunner.mayLoseProgress(leases));
   }
 
   /** Enters the unit of work of an attempt, which is timed if the caller has a deadline. */
@@ -354,21 +384,20 @@ final class SagaRun<T> {
     return () -> {
       entered.close();
       timed.run();
+      attempt.requests().ifPresent(runner::endAttempt);
     };
   }
 
-  /** Checks the data here, because data that cannot be stored are a failure of the step. */
-  private Progress succeeded(T result) {
-    Progress done = new SagaData<>(saga.codec(), progress).changed(data, result);
-    done.check(limits());
-    return done.advanced();
+  private Progress succeeded(T result) throws UnsettledEffectException {
+    return SagaData.storable(
+            () -> new SagaData<>(saga.codec(), progress).changed(data, result), limits())
+        .advanced();
   }
 
   /** Throws the interrupt to a waiting caller; the saga then continues in the background. */
   private void interrupted(Step<T> step, InterruptedException interrupt)
       throws InterruptedException, RunStoppedException {
     StepFailure failure = new StepFailure(step.name(), interrupt);
-    wasInterrupted = true;
     if (alone) {
       failed(step, failure);
       return;
@@ -405,7 +434,7 @@ final class SagaRun<T> {
       caller.recordFailure();
     }
     boolean forward = progress.phase() == Phase.FORWARD;
-    boolean isUnsafe = first.unsafeRequest().isPresent();
+    boolean isUnsafe = first.needsOperator();
     boolean turnsBack = forward && !isUnsafe && turnsBack(step.kind(), first);
     failures.forEach(failure -> events.failed(failure, turnsBack));
     int attempt = progress.attempt().number();
@@ -434,7 +463,7 @@ final class SagaRun<T> {
       run = failure.unsafeRequest().map(run::stoppedBy).orElse(run);
     }
     Phase parked = progress.phase().isForward() ? Phase.PARKED_FORWARD : Phase.PARKED_BACKWARD;
-    write(reached.with(run).at(parked, progress.index()));
+    write(StoredRequests.add(reached.with(run).at(parked, progress.index()), sent));
   }
 
   /** Whether the caller's deadline may have caused the failure, which must not park the saga. */
@@ -486,7 +515,8 @@ final class SagaRun<T> {
     }
   }
 
-  private void release(Progress next, Duration dueIn) throws RunStoppedException {
+  private void release(Progress failed, Duration dueIn) throws RunStoppedException {
+    Progress next = StoredRequests.add(failed, sent);
     write(next, new Mutation.Put(next.encode(), dueIn, limits().greatestRetention()));
   }
 
@@ -501,11 +531,11 @@ final class SagaRun<T> {
   /** Writes the progress, if this process wrote the last one, and renews its lease. */
   private void write(Progress reached) throws RunStoppedException {
     Progress next = timed(reached);
-    long sent = leases.host().nanoTime();
+    long sentNanos = leases.host().nanoTime();
     Progress before = progress;
     write(next, SagaRunner.put(limits(), options, next));
     if (next.isRunnable()) {
-      keeper = leases.granted(claim, entry, sent).keep(loss -> {});
+      keeper = leases.granted(claim, entry, sentNanos).keep(loss -> {});
     } else if (!next.phase().isUnderWay()) {
       events.ended(next);
     }
@@ -516,12 +546,13 @@ final class SagaRun<T> {
    * Notes when the next step begins. A write that the store can lose keeps the earlier time, which
    * then also bounds the steps whose start was lost.
    */
-  private Progress timed(Progress next) {
-    if (next.index() == progress.index()
-        && next.phase().isForward() == progress.phase().isForward()) {
-      return next;
+  private Progress timed(Progress reached) {
+    if (reached.index() == progress.index()
+        && reached.phase().isForward() == progress.phase().isForward()) {
+      return reached;
     }
-    wasInterrupted = false;
+    sent = EarlierRequests.NOTHING;
+    Progress next = reached.with(reached.run().with(Optional.empty()));
     if (SagaRunner.mayLoseProgress(leases) && !needsFlush(next)) {
       return next.startingAt(progress.run().since());
     }

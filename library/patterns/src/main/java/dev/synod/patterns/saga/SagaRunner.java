@@ -19,6 +19,8 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.RunIdWarning;
 import dev.synod.patterns.work.StrictMode;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -57,6 +59,7 @@ final class SagaRunner<T> {
   final StuckSteps stuck;
   final SagaCensus census;
   final LossyCodecWarning codecWarning;
+  private final RunIdWarning missingRunId;
 
   /** The result of an attempt to begin a saga. */
   sealed interface Beginning<T> {}
@@ -89,7 +92,14 @@ final class SagaRunner<T> {
     this.stuck = new StuckSteps(leases.host(), SagaOperator.PREFIX + name());
     this.census = new SagaCensus(leases, definitions);
     this.codecWarning = new LossyCodecWarning(leases.host());
+    this.missingRunId = new RunIdWarning("A saga '" + name() + "'");
     checkOptions();
+  }
+
+  /** Ends an attempt of an action or a compensation, in its thread. */
+  void endAttempt(KeyedRequests attempt) {
+    attempt.keys().end();
+    missingRunId.check(attempt);
   }
 
   /** Checks the options now, and not only at the end of the first saga. */

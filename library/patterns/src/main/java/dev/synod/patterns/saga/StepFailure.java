@@ -22,6 +22,35 @@ record StepFailure(String step, Throwable thrown) {
     }
   }
 
+  /** The step has had an effect that only an operator can settle. */
+  static final class UnsettledEffectException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private UnsettledEffectException(String message, Throwable cause) {
+      super(message, cause);
+    }
+
+    /** An action has succeeded, and a retry would return the same result. */
+    static UnsettledEffectException unstorable(Throwable cause) {
+      return new UnsettledEffectException(
+          "The action has succeeded, but its result cannot be stored. Deploy code that returns data"
+              + " which can be stored, and retry, or skip the step without its result. Cause: "
+              + Failure.describe(cause),
+          cause);
+    }
+
+    /** A saga stores 500 characters of a failure, so the advice precedes the step's reason. */
+    static UnsettledEffectException refused(String contradiction, Throwable refusal) {
+      return new UnsettledEffectException(
+          ("The pivot has refused, but %s. Check at the provider. To keep an effect, skip the step."
+                  + " If there is none, or you have undone it, retry: a new refusal then"
+                  + " compensates the saga, unless the step repeats a request that has succeeded."
+                  + " Refusal: %s")
+              .formatted(contradiction, refusal.getMessage()),
+          refusal);
+    }
+  }
+
   /** The failure of a step that was interrupted because it took too long. */
   static StepFailure timeout(String step, Duration limit, Throwable thrown) {
     TimeoutException tooLong = new TimeoutException("timed out after " + limit);
@@ -40,9 +69,14 @@ record StepFailure(String step, Throwable thrown) {
     return thrown instanceof UnsafeRequestException unsafe ? Optional.of(unsafe) : Optional.empty();
   }
 
+  /** Whether the saga must be parked at once. */
+  boolean needsOperator() {
+    return thrown instanceof UnsafeRequestException || thrown instanceof UnsettledEffectException;
+  }
+
   /** Whether a retry is unlikely to help. */
   boolean isPermanent() {
-    return isRefusal() || thrown instanceof MergeFailedException || unsafeRequest().isPresent();
+    return isRefusal() || thrown instanceof MergeFailedException || needsOperator();
   }
 
   String reason() {

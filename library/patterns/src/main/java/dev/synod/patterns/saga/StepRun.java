@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * The run of one action or compensation. Both have the same key, but are different runs.
  *
- * @param isRepeated whether an earlier attempt may have begun
+ * @param isRepeated whether an earlier attempt may have sent a request
  */
 record StepRun(
     StepKey key, Progress progress, boolean isRepeated, Supplier<Optional<Instant>> timeOfDay)
@@ -43,12 +43,16 @@ record StepRun(
 
   @Override
   public boolean isOwnKey(String sent) {
-    return id().isPresent() && key.toString().equals(sent);
+    return isKeyOfAction(sent) || key.compensationKeys().contains(sent);
+  }
+
+  private boolean isKeyOfAction(String sent) {
+    return (id().isPresent() && key.text().equals(sent)) || key.actionKeys().contains(sent);
   }
 
   @Override
   public boolean inheritsKey(String sent) {
-    return !progress.phase().isForward() && isOwnKey(sent);
+    return !progress.phase().isForward() && isKeyOfAction(sent);
   }
 
   @Override

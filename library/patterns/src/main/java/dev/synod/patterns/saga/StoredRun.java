@@ -14,11 +14,12 @@ import java.util.stream.Stream;
  * The part of a saga's {@link StoredTexts} that concerns the idempotency keys of its steps.
  *
  * @param id the run ID, if the saga was started in strict mode
- * @param since a time before which no attempt of the current step has begun, if one is known
+ * @param since a time before which the current step has sent no request, if one is known
  * @param expired whether the saga is parked because a key of the current step may have expired
  * @param actions when the actions began, if the saga has a run ID
  * @param renames the steps that a migration has renamed after they may have begun, oldest first
  * @param ambiguous the keys that a step has tried to use for two requests
+ * @param requests what the attempts of a step have sent, if the saga has waited or was parked there
  */
 record StoredRun(
     Optional<String> id,
@@ -26,7 +27,8 @@ record StoredRun(
     boolean expired,
     Optional<Actions> actions,
     List<Rename> renames,
-    List<String> ambiguous) {
+    List<String> ambiguous,
+    Optional<StoredRequests> requests) {
 
   /**
    * Bounds the age of the key that a compensation shares with its action.
@@ -40,7 +42,13 @@ record StoredRun(
 
   static final StoredRun NONE =
       new StoredRun(
-          Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), List.of());
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          List.of(),
+          List.of(),
+          Optional.empty());
 
   /**
    * The version of the data that an entry with a run ID declares; a text has the actual version.
@@ -62,7 +70,7 @@ record StoredRun(
   }
 
   StoredRun identifiedBy(Optional<String> other) {
-    return new StoredRun(other, since, expired, actions, renames, ambiguous);
+    return new StoredRun(other, since, expired, actions, renames, ambiguous, requests);
   }
 
   /** Returns this run at a step that has sent nothing before the given time. */
@@ -70,19 +78,29 @@ record StoredRun(
     Optional<Instant> start = now.map(time -> time.truncatedTo(ChronoUnit.MILLIS));
     Optional<Instant> first = actions.map(Actions::first).or(() -> id.flatMap(any -> start));
     return new StoredRun(
-        id, start, false, first.map(time -> new Actions(time, time)), renames, ambiguous);
+        id, start, false, first.map(time -> new Actions(time, time)), renames, ambiguous, requests);
+  }
+
+  /** Returns this run with a closer bound for the first request of the current step. */
+  StoredRun withSince(Optional<Instant> now) {
+    Optional<Instant> start = now.map(time -> time.truncatedTo(ChronoUnit.MILLIS)).or(() -> since);
+    return new StoredRun(id, start, expired, actions, renames, ambiguous, requests);
+  }
+
+  StoredRun with(Optional<StoredRequests> others) {
+    return new StoredRun(id, since, expired, actions, renames, ambiguous, others);
   }
 
   /** Returns this run with a closer bound for the start of the current step's action. */
   StoredRun withActionSince(Optional<Instant> start) {
     Optional<Actions> closer =
         actions.map(known -> new Actions(known.first(), start.orElse(known.current())));
-    return new StoredRun(id, since, expired, closer, renames, ambiguous);
+    return new StoredRun(id, since, expired, closer, renames, ambiguous, requests);
   }
 
   StoredRun renaming(String from, String to) {
     List<Rename> all = Stream.concat(renames.stream(), Stream.of(new Rename(from, to))).toList();
-    return new StoredRun(id, since, expired, actions, all, ambiguous);
+    return new StoredRun(id, since, expired, actions, all, ambiguous, requests);
   }
 
   /** Returns the name that a step had in its first attempt. */
@@ -97,7 +115,7 @@ record StoredRun(
   StoredRun stoppedBy(UnsafeRequestException unsafe) {
     Optional<String> key = unsafe.ambiguousKey();
     List<String> keys = Stream.concat(ambiguous.stream(), key.stream()).toList();
-    return new StoredRun(id, since, expired || key.isEmpty(), actions, renames, keys);
+    return new StoredRun(id, since, expired || key.isEmpty(), actions, renames, keys, requests);
   }
 
   /** Returns the stored texts, for data of the given version. */
@@ -114,6 +132,7 @@ record StoredRun(
                 + times.current().toEpochMilli()));
     renames.forEach(rename -> all.add("renamed " + rename.from() + " to " + rename.to()));
     ambiguous.forEach(key -> all.add("ambiguous " + key));
+    requests.ifPresent(sent -> all.add(sent.text()));
     return all;
   }
 
@@ -130,20 +149,21 @@ record StoredRun(
     if (time.matches()) {
       Optional<Instant> start = Optional.of(instant(time.group(1)));
       return Optional.of(
-          new StoredRun(id, start, time.group(2) != null, actions, renames, ambiguous));
+          new StoredRun(id, start, time.group(2) != null, actions, renames, ambiguous, requests));
     }
     if (times.matches()) {
       Actions read = new Actions(instant(times.group(1)), instant(times.group(2)));
-      return Optional.of(new StoredRun(id, since, expired, Optional.of(read), renames, ambiguous));
+      return Optional.of(
+          new StoredRun(id, since, expired, Optional.of(read), renames, ambiguous, requests));
     }
     if (renamed.matches()) {
       return Optional.of(renaming(renamed.group(1), renamed.group(2)));
     }
     if (!key.matches()) {
-      return Optional.empty();
+      return StoredRequests.read(text).map(sent -> with(Optional.of(sent)));
     }
     List<String> keys = Stream.concat(ambiguous.stream(), Stream.of(key.group(1))).toList();
-    return Optional.of(new StoredRun(id, since, expired, actions, renames, keys));
+    return Optional.of(new StoredRun(id, since, expired, actions, renames, keys, requests));
   }
 
   private static Instant instant(String epochMillis) {

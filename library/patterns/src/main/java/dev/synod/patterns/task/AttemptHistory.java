@@ -15,9 +15,16 @@ import java.util.regex.Pattern;
  * @param consecutive how many have done so since a handler last returned
  * @param crashes how many of the consecutive ones were isolated
  * @param isolated whether the next attempt has begun in {@link Isolation}
+ * @param sent what the attempts may have sent. Earlier releases cannot read a history with this
+ *     part, so they replace the history before they run the task, and leave no outdated record.
  */
 record AttemptHistory(
-    int attempts, int unfinished, int consecutive, int crashes, boolean isolated) {
+    int attempts,
+    int unfinished,
+    int consecutive,
+    int crashes,
+    boolean isolated,
+    SentRequests sent) {
   static final AttemptHistory NONE = failures(0);
 
   /** How the note of {@link TaskOperator#retry} begins. It quotes a history that is void. */
@@ -27,25 +34,43 @@ record AttemptHistory(
       Pattern.compile(
           " \\[attempts=(\\d{1,9})"
               + "(?: unfinished=(\\d{1,9}) consecutive=(\\d{1,9}) crashes=(\\d{1,9}))?"
-              + "( isolated)?]$");
+              + "(?: (unsent|sent)=(\\d{1,12}))?( isolated)?]$");
 
   static AttemptHistory failures(int attempts) {
-    return new AttemptHistory(attempts, 0, 0, 0, false);
+    return new AttemptHistory(attempts, 0, 0, 0, false, SentRequests.UNKNOWN);
   }
 
   /** Returns the history in a note, or empty if a worker of an earlier release wrote the note. */
   static Optional<AttemptHistory> in(String note) {
-    if (note.isEmpty() || note.startsWith(RETRIED)) {
-      return Optional.of(NONE);
+    if (note.isEmpty()) {
+      return Optional.of(NONE.with(SentRequests.NONE));
     }
+    return note.startsWith(RETRIED) ? Optional.of(NONE.with(quotedIn(note))) : atEndOf(note);
+  }
+
+  /**
+   * Returns what an operator's retry quotes. Only a dead letter's record is complete, because an
+   * attempt of a waiting task may have left none.
+   */
+  private static SentRequests quotedIn(String note) {
+    AttemptHistory quoted = atEndOf(note).orElse(NONE);
+    boolean isOfDeadLetter = quoted.attempts == 0 && note.lastIndexOf(RETRIED) == 0;
+    return isOfDeadLetter ? quoted.sent : quoted.sent.afterUnrecorded();
+  }
+
+  private static Optional<AttemptHistory> atEndOf(String note) {
     Matcher found = STORED.matcher(note);
     if (!found.find()) {
       return Optional.empty();
     }
-    boolean isolated = found.group(5) != null;
+    SentRequests sent =
+        found.group(5) == null
+            ? SentRequests.UNKNOWN
+            : new SentRequests(found.group(5).equals("sent"), Long.parseLong(found.group(6)));
+    boolean isolated = found.group(7) != null;
     return Optional.of(
         new AttemptHistory(
-            count(found, 1), count(found, 2), count(found, 3), count(found, 4), isolated));
+            count(found, 1), count(found, 2), count(found, 3), count(found, 4), isolated, sent));
   }
 
   private static int count(Matcher found, int group) {
@@ -58,8 +83,23 @@ record AttemptHistory(
         unfinished == 0
             ? ""
             : " unfinished=" + unfinished + " consecutive=" + consecutive + " crashes=" + crashes;
-    String suffix = " [attempts=" + attempts + counts + (isolated ? " isolated]" : "]");
-    return Delivery.storable(STORED.matcher(reason).replaceFirst(""), suffix);
+    String suffix =
+        " [attempts=" + attempts + counts + sent.text() + (isolated ? " isolated]" : "]");
+    return Delivery.storable(reasonIn(reason), suffix);
+  }
+
+  /** Returns a note without the history at its end. */
+  static String reasonIn(String note) {
+    return STORED.matcher(note).replaceFirst("");
+  }
+
+  /** Returns the note of a dead letter, whose retry counts the attempts anew. */
+  String deadLetterNote(String reason) {
+    return sent.equals(SentRequests.UNKNOWN) ? reasonIn(reason) : NONE.with(sent).note(reason);
+  }
+
+  AttemptHistory with(SentRequests other) {
+    return new AttemptHistory(attempts, unfinished, consecutive, crashes, isolated, other);
   }
 
   /** Returns the history of all attempts before the given one. */
@@ -71,16 +111,21 @@ record AttemptHistory(
     }
     int blamed = isolated ? crashes + 1 : crashes;
     return new AttemptHistory(
-        attempt - 1, unfinished + missing, consecutive + missing, blamed, false);
+        attempt - 1,
+        unfinished + missing,
+        consecutive + missing,
+        blamed,
+        false,
+        sent.afterUnrecorded());
   }
 
   /** Returns the history after the process has survived the given attempt. */
   AttemptHistory returned(int attempt) {
-    return new AttemptHistory(attempt, unfinished, 0, 0, false);
+    return new AttemptHistory(attempt, unfinished, 0, 0, false, sent);
   }
 
   AttemptHistory inIsolation() {
-    return new AttemptHistory(attempts, unfinished, consecutive, crashes, true);
+    return new AttemptHistory(attempts, unfinished, consecutive, crashes, true, sent);
   }
 
   int failed() {

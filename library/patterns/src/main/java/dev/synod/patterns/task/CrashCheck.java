@@ -88,6 +88,9 @@ final class CrashCheck {
   }
 
   private void remember(HeldTask held, AttemptHistory history) {
+    if (!history.sent().isPossible()) {
+      return; // Another process can send a request in a postponed attempt, which is not counted.
+    }
     mutex.locked(() -> {
       written.put(held.task().lease().sequence(), history);
       return written.size() > MAX_REMEMBERED && written.pollFirstEntry() != null;

@@ -19,8 +19,10 @@ import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.UnitOfWork;
 import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /** Runs one attempt of a task, and decides what becomes of the task. */
 record Delivery<T>(
@@ -73,17 +75,22 @@ record Delivery<T>(
       return Optional.of(leaveToOthers(held, unreadable));
     }
     Scope context = DiagnosticContext.INSTALLED.restoreForTask(queue, envelope.context());
+    TaskRun run = new TaskRun(runtime, queue, held, envelope.run());
     UnitOfWork unit =
         UnitOfWork.NONE
-            .attemptOf(new TaskRun(runtime, queue, held, envelope.run()))
+            .attemptOf(run)
             .timingOutAt(
                 new Deadline(runtime.host(), held.startedAt + options.timeout().toNanos()));
     KeyedRequests requests = unit.requests().orElseThrow();
+    held.run = run;
     held.requests = requests;
     Scope entered = unit.enter();
     try (context;
         entered) {
       return attempt(held, payload, requests);
+    } finally {
+      requests.keys().end();
+      problems.missingRunId.check(requests);
     }
   }
 
@@ -134,29 +141,41 @@ record Delivery<T>(
       return settlement;
     } catch (Throwable thrown) { // An error in one handler must not stop the queue.
       Throwable failure = requests.decisiveFailure(thrown);
-      if (failure instanceof TaskPostponedException later) {
-        return held.tryDecide() ? Optional.of(postponed(held, later.delay())) : Optional.empty();
-      }
-      error = failure;
-      return held.tryDecide() ? threw(held, failure) : Optional.empty();
+      error = failure instanceof TaskPostponedException ? null : failure;
+      return held.tryDecide() ? threw(held, failure, requests) : Optional.empty();
     } finally {
       span.end(error);
     }
   }
 
-  private Optional<Settlement> threw(HeldTask held, Throwable failure) {
+  private Optional<Settlement> threw(HeldTask held, Throwable failure, KeyedRequests requests) {
+    if (failure instanceof TaskPostponedException later) {
+      return Optional.of(postponed(held, later.delay(), () -> !requests.sealIfUnused()));
+    }
     if (failure instanceof TakenOverException) {
       return lost(held);
     }
     if (failure instanceof UnsafeRequestException) {
-      return Optional.of(failed(held, failure));
+      return Optional.of(failedAfter(requests, held, failure));
     }
     return switch (held.interruption()) {
-      case NONE -> Optional.of(failed(held, failure));
-      case TIMEOUT -> Optional.of(failed(held, timeout(failure)));
+      case NONE -> Optional.of(failedAfter(requests, held, failure));
+      case TIMEOUT -> Optional.of(failedAfter(requests, held, timeout(failure)));
       case SHUTDOWN -> Optional.of(interruptedByShutdown(held, Duration.ZERO));
       case LEASE_LOST -> lost(held);
     };
+  }
+
+  /** Fails an attempt whose handler has returned, and records what the task may have sent. */
+  private Settlement failedAfter(KeyedRequests requests, HeldTask held, Throwable failure) {
+    if (execution.takesKeys()) {
+      recordSent(held, !requests.sealIfUnused());
+    }
+    return retryOrDead(held, failure);
+  }
+
+  private static void recordSent(HeldTask held, boolean mayHaveSent) {
+    held.history = held.history.with(Objects.requireNonNull(held.run).sentUntilNow(mayHaveSent));
   }
 
   private long nanos(HeldTask held) {
@@ -190,21 +209,36 @@ record Delivery<T>(
         ? dead(
             held.task().lease(),
             "a shutdown interrupted the only attempt, which may have taken effect")
-        : postponed(held, delay);
+        : postponed(held, delay, () -> true);
   }
 
-  private Settlement postponed(HeldTask held, Duration delay) {
+  private Settlement postponed(HeldTask held, Duration delay, BooleanSupplier mayHaveSent) {
     TaskLease lease = held.task().lease();
     runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), nanos(held)));
-    KeyedRequests requests = held.requests;
-    if (held.task().attempt() == 1 && requests != null && requests.anyMayHaveArrived()) {
-      // The next claim is attempt 1 again, and must not take its requests for the first ones.
-      String note = held.history.note(SurveyedTask.POSTPONED);
-      if (!tryAnnotate(held, note)) {
-        return new Settlement.Retry(lease, delay, held.history.returned(1).note("postponed"));
+    if (outdatesNote(held, mayHaveSent)) {
+      // The next claim has the same number, and must not take its requests for the first ones.
+      recordSent(held, true);
+      if (!tryAnnotate(held, held.history.note(SurveyedTask.POSTPONED))) {
+        AttemptHistory counted = held.history.returned(held.task().attempt());
+        return new Settlement.Retry(lease, delay, counted.note("postponed"));
       }
     }
     return new Settlement.Postponed(lease, delay);
+  }
+
+  /**
+   * Returns whether a postponed attempt has sent what its task's note denies. In a first attempt,
+   * only keys count, so that a task can poll for days before it pays.
+   */
+  private static boolean outdatesNote(HeldTask held, BooleanSupplier mayHaveSent) {
+    KeyedRequests requests = held.requests;
+    TaskRun run = held.run;
+    if (requests == null || run == null) {
+      return false;
+    }
+    return held.task().attempt() == 1
+        ? requests.anyMayHaveArrived() || !requests.keys().named().isEmpty()
+        : run.followsUnusedAttempts() && mayHaveSent.getAsBoolean();
   }
 
   private boolean tryAnnotate(HeldTask held, String note) {
@@ -221,7 +255,7 @@ record Delivery<T>(
     TaskLease lease = claimed.lease();
     Optional<String> key = Optional.ofNullable(claimed.key());
     Task task = new Task(queue, lease.id(), key, claimed.attempt(), lease.token(), claimed.age());
-    requests.run().id().ifPresent(run -> RunIds.register(task, run));
+    requests.keys().lendTo(task, requests.run().id());
     return switch (handler) {
       case Plain<T>(TaskHandler<T> code) -> {
         code.handle(payload, task);
@@ -264,7 +298,13 @@ record Delivery<T>(
     return timeout;
   }
 
+  /** Fails an attempt whose handler has not returned, and may still send a request. */
   Settlement failed(HeldTask held, Throwable failure) {
+    held.history = held.history.with(held.history.sent().afterUnrecorded());
+    return retryOrDead(held, failure);
+  }
+
+  private Settlement retryOrDead(HeldTask held, Throwable failure) {
     held.failure = failure;
     TaskLease lease = held.task().lease();
     int attempt = held.task().attempt();
@@ -272,12 +312,12 @@ record Delivery<T>(
         .observer()
         .happened(new TaskEvent.Failed(queue, lease.id(), attempt, failure, nanos(held)));
     if (failure instanceof UnsafeRequestException unsafe) {
-      return dead(lease, String.valueOf(unsafe.getMessage()));
+      return dead(lease, held.history.deadLetterNote(String.valueOf(unsafe.getMessage())));
     }
     String reason = Failure.describe(failure);
     AttemptHistory history = held.history.returned(attempt);
     if (failure instanceof TaskRejectedException || history.failed() >= options.attempts()) {
-      return dead(lease, reason);
+      return dead(lease, history.deadLetterNote(reason));
     }
     long pause = options.backoff().pauseNanos(attempt, runtime.host()::randomLong);
     return new Settlement.Retry(lease, Duration.ofNanos(pause), history.note(reason));

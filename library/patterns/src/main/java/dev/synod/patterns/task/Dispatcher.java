@@ -371,7 +371,8 @@ final class Dispatcher {
         if (settlement instanceof Settlement.Completed) {
           runtime.observer().happened(new TaskEvent.LeaseLost(queue, settlement.lease().id()));
         }
-      } else if (settlement instanceof Settlement.Dead(var lease, var blocks, var reason)) {
+      } else if (settlement instanceof Settlement.Dead(var lease, var blocks, var note)) {
+        String reason = AttemptHistory.reasonIn(note);
         runtime.observer().happened(new TaskEvent.DeadLettered(queue, lease.id(), blocks, reason));
       }
     }

@@ -42,6 +42,9 @@ final class HeldTask {
   /** The requests that the handler has sent, or null if it has not started. */
   volatile @Nullable KeyedRequests requests;
 
+  /** The run of the attempt, or null if the handler has not started. */
+  volatile @Nullable TaskRun run;
+
   /** Why the attempt failed, for {@link TestTasks}. */
   volatile @Nullable Throwable failure;
 

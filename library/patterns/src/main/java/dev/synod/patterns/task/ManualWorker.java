@@ -65,7 +65,7 @@ final class ManualWorker {
     Instant began = time.now();
     HeldTask held = new HeldTask(task, host.nanoTime());
     held.startedAt = held.leasedAt;
-    held.history = AttemptHistory.failures(task.attempt() - 1);
+    held.history = AttemptHistory.failures(task.attempt() - 1).with(sentBefore(task));
     Optional<Settlement> settlement = run(held);
     settlement.ifPresentOrElse(this::settle, () -> requireCompleted(held));
     return Optional.of(
@@ -77,6 +77,20 @@ final class ManualWorker {
             began,
             settlement.map(end -> outcome(held, end)).orElse(Outcome.SUCCEEDED),
             Optional.ofNullable(held.failure)));
+  }
+
+  private SentRequests sentBefore(ClaimedTask task) {
+    if (task.attempt() == 1) {
+      return SentRequests.UNKNOWN; // The run reads the note itself, if a request needs it.
+    }
+    return delivery
+        .runtime()
+        .store()
+        .find(delivery.queue(), task.lease().id())
+        .flatMap(stored -> AttemptHistory.in(stored.note()))
+        .filter(history -> history.attempts() == task.attempt() - 1)
+        .map(AttemptHistory::sent)
+        .orElse(SentRequests.UNKNOWN);
   }
 
   /** An attempt also has no settlement if it has lost its task, or if its thread has died. */
@@ -159,7 +173,8 @@ final class ManualWorker {
           "Cannot finish task '%s' in queue '%s', because an open transaction has locked it"
               .formatted(settlement.lease().id(), queue));
     }
-    if (settlement instanceof Settlement.Dead(var lease, var blocks, var reason)) {
+    if (settlement instanceof Settlement.Dead(var lease, var blocks, var note)) {
+      String reason = AttemptHistory.reasonIn(note);
       TaskEvent event = new TaskEvent.DeadLettered(queue, lease.id(), blocks, reason);
       delivery.runtime().observer().happened(event);
     }

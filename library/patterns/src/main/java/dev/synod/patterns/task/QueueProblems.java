@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.task.TaskProblem.Kind;
+import dev.synod.patterns.work.RunIdWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,6 +18,8 @@ final class QueueProblems {
 
   /** A task that has not come back this long after it was due has run elsewhere or is canceled. */
   private static final Duration OVERDUE = Duration.ofSeconds(10);
+
+  final RunIdWarning missingRunId;
 
   private final Host host;
   private final String queue;
@@ -37,6 +40,7 @@ final class QueueProblems {
     this.host = host;
     this.queue = queue;
     this.slots = slots;
+    this.missingRunId = new RunIdWarning("A task in queue '" + queue + "'");
   }
 
   /** Records a problem that lasts until the handler returns. */

@@ -1,7 +1,9 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.work.TakenKeys;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * One attempt to run a task, as its handler sees it.
@@ -16,27 +18,46 @@ import java.util.Optional;
 public record Task(
     String queue, String id, Optional<String> key, int attempt, long fencingToken, Duration age) {
   /**
-   * Returns the idempotency key to send to other services, which is the same in all attempts. For
-   * several requests to one service, append a different suffix to each.
+   * Returns the idempotency key for one request of this task. The key is the same in all attempts,
+   * in any thread and on any worker. Send it with the request, as in the header {@code
+   * Idempotency-Key}.
+   *
+   * <p>If the task was added with {@code synod.strict=true}, no other task has the key. Otherwise,
+   * the key derives from the queue and the ID, and a task that reuses the ID gets the same key.
+   *
+   * @param name identifies the request among those of the task, such as {@code charge} or the ID of
+   *     an item. It must be the same in all attempts.
+   * @throws IllegalArgumentException if the name is blank
+   * @throws IllegalStateException if the attempt has ended and has recorded that it sent nothing
+   */
+  public UUID keyFor(String name) {
+    TakenKeys keys = TakenKeys.of(this);
+    return keys.take(TaskRun.namedKeys(queue, id, keys.runId()), name);
+  }
+
+  /**
+   * Returns one idempotency key for the whole task, which is the same in all attempts. New code
+   * uses {@link #keyFor}, whose keys differ from this one.
    *
    * <p>If the task was added with {@code synod.strict=true}, the key is a UUID that no other task
    * has, even in another database or with a reused ID. Any other task keeps the key {@code
    * QUEUE:ID}, and so does an instance that a test has created.
    */
   public String uniqueKey() {
-    return RunIds.of(this)
-        .map(run -> TaskRun.uniqueKey(queue, id, run))
-        .orElseGet(this::idempotencyKey);
+    TakenKeys keys = TakenKeys.of(this);
+    keys.takeRunKey();
+    return keys.runId().map(run -> TaskRun.uniqueKey(queue, id, run)).orElse(queue + ":" + id);
   }
 
   /**
    * Returns the key {@code QUEUE:ID}.
    *
    * @deprecated tasks in different databases, or with a reused ID, share this key; use {@link
-   *     #uniqueKey}
+   *     #keyFor}
    */
   @Deprecated
   public String idempotencyKey() {
+    TakenKeys.of(this).takeRunKey();
     return queue + ":" + id;
   }
 }

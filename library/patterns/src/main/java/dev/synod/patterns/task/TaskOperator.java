@@ -98,7 +98,7 @@ public final class TaskOperator {
           task.age(),
           task.dueIn(),
           TaskFilter.blocks(task),
-          task.note());
+          task.state() == TaskState.DEAD ? AttemptHistory.reasonIn(task.note()) : task.note());
     }
 
     /** Returns whether the task is a dead letter, is waiting, or has a lease that has expired. */

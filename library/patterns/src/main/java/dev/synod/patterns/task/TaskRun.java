@@ -8,6 +8,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.work.KeyDigest;
+import dev.synod.patterns.work.NamedKeys;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
@@ -29,6 +30,7 @@ final class TaskRun implements Run {
   private final String queue;
   private final HeldTask held;
   private final Optional<Envelope.StoredRun> stored;
+  private final SentRequests sentBeforeRetry;
   private volatile @Nullable String note;
 
   TaskRun(TaskRuntime runtime, String queue, HeldTask held, Optional<Envelope.StoredRun> stored) {
@@ -36,6 +38,7 @@ final class TaskRun implements Run {
     this.queue = queue;
     this.held = held;
     this.stored = stored;
+    this.sentBeforeRetry = held.history.sent();
   }
 
   @Override
@@ -48,27 +51,58 @@ final class TaskRun implements Run {
     return stored.map(Envelope.StoredRun::id);
   }
 
-  /** An operator's retry and a postponement reset the count of attempts, but leave a note. */
   @Override
   public EarlierAttempts earlierAttempts() {
-    return held.task().attempt() > 1 || !note().isEmpty()
-        ? EarlierAttempts.POSSIBLE
-        : EarlierAttempts.NONE;
+    return sentEarlier().isPossible() ? EarlierAttempts.POSSIBLE : EarlierAttempts.NONE;
+  }
+
+  /** An operator's retry and a postponement reset the count of attempts, but leave a note. */
+  private SentRequests sentEarlier() {
+    return held.task().attempt() > 1
+        ? sentBeforeRetry
+        : AttemptHistory.in(note())
+            .filter(history -> history.attempts() == 0)
+            .map(AttemptHistory::sent)
+            .orElse(SentRequests.UNKNOWN);
+  }
+
+  /** Returns whether this is a retry whose task is on record as having sent nothing. */
+  boolean followsUnusedAttempts() {
+    return held.task().attempt() > 1 && !sentBeforeRetry.isPossible();
+  }
+
+  /** Returns what all attempts may have sent, including this one, which has ended. */
+  SentRequests sentUntilNow(boolean mayHaveSent) {
+    Duration age = held.task().age();
+    if (mayHaveSent && age.toSeconds() == 0) {
+      return SentRequests.UNKNOWN; // No earlier attempt could change this, so no note is read.
+    }
+    try {
+      return sentEarlier().after(age, mayHaveSent);
+    } catch (StoreException unreadable) {
+      return SentRequests.UNKNOWN;
+    }
   }
 
   @Override
   public boolean hasAttemptOlderThan(Duration time) {
-    return sinceFirstAttempt().compareTo(time) > 0
+    Duration delay = stored.map(Envelope.StoredRun::delay).orElse(Duration.ZERO);
+    Duration age = held.task().age().plusNanos(runtime.host().nanoTime() - held.startedAt);
+    // A young task needs no note, unless an early start has to be marked.
+    return (age.compareTo(time) > 0 || !delay.isZero())
         && earlierAttempts() == EarlierAttempts.POSSIBLE
+        && age.minus(ageAtFirstRequest(age, delay)).compareTo(time) > 0
         && !isRetriedDespiteExpiry();
   }
 
-  /** Returns the time since the task became due, or since an operator ran it before its delay. */
-  private Duration sinceFirstAttempt() {
-    Duration delay = stored.map(Envelope.StoredRun::delay).orElse(Duration.ZERO);
-    Duration age = held.task().age().plusNanos(runtime.host().nanoTime() - held.startedAt);
-    if (delay.isZero() || earlierAttempts() == EarlierAttempts.NONE) {
-      return age.minus(delay);
+  /**
+   * Returns the age that a failed attempt has recorded. Without a record, the task has sent nothing
+   * before it became due, or before an operator ran it ahead of its delay.
+   */
+  private Duration ageAtFirstRequest(Duration age, Duration delay) {
+    Duration recorded = Duration.ofSeconds(sentEarlier().ageSeconds());
+    if (recorded.isPositive() || delay.isZero()) {
+      return recorded;
     }
     String early = "early " + id().orElseThrow();
     Optional<Duration> ageAtEarlyStart =
@@ -76,7 +110,7 @@ final class TaskRun implements Run {
     if (ageAtEarlyStart.isEmpty() && age.compareTo(delay) < 0) {
       mark(early, Bytes.utf8(age.toString()));
     }
-    return age.minus(ageAtEarlyStart.orElse(delay));
+    return ageAtEarlyStart.orElse(delay);
   }
 
   /** Only the retry of a dead letter that has told the operator of the expiry accepts the risk. */
@@ -87,9 +121,13 @@ final class TaskRun implements Run {
 
   @Override
   public boolean isOwnKey(String key) {
-    return id().map(run -> uniqueKey(queue, held.task().lease().id(), run))
-        .filter(key::equals)
-        .isPresent();
+    String task = held.task().lease().id();
+    return namedKeys(queue, task, id()).contains(key)
+        || id().map(run -> uniqueKey(queue, task, run)).filter(key::equals).isPresent();
+  }
+
+  static NamedKeys namedKeys(String queue, String id, Optional<String> run) {
+    return new NamedKeys(List.of("task", queue, id, run.orElse("")));
   }
 
   static String uniqueKey(String queue, String id, String run) {

@@ -139,7 +139,7 @@ public final class Tasks<T> {
    */
   @Internal
   public Tasks<T> withoutRunIds() {
-    return with(placement.withoutRunId());
+    return with(placement.withoutRunId()).with(execution.withoutKeys());
   }
 
   private Tasks<T> with(Placement other) {

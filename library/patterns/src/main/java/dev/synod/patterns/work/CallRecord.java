@@ -65,6 +65,11 @@ public final class CallRecord {
     return pending.get() == 0 && rejected && !sent;
   }
 
+  /** Returns whether nothing was sent or can still be sent. */
+  boolean isUnused() {
+    return pending.get() == 0 && !sent;
+  }
+
   /** Returns whether one call was rejected, but another was sent that is unsafe to repeat. */
   public boolean isPartlySent() {
     return rejected && sentNonIdempotent;

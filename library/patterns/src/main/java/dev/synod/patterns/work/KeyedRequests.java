@@ -60,7 +60,9 @@ public final class KeyedRequests {
 
   private static final class Shared {
     final Run run;
-    final boolean isStored;
+    final @Nullable CallRecord calls;
+    final TakenKeys keys = new TakenKeys();
+    final RequestResults results = new RequestResults();
     final AtomicInteger loops = new AtomicInteger();
     final ReentrantLock lock = new ReentrantLock();
     final Map<String, List<Request>> requests = new TreeMap<>();
@@ -68,19 +70,57 @@ public final class KeyedRequests {
     final AtomicInteger possiblyArrived = new AtomicInteger();
     final AtomicReference<@Nullable UnsafeRequestException> unsafe = new AtomicReference<>();
 
-    Shared(Run run, boolean isStored) {
+    Shared(Run run, @Nullable CallRecord calls) {
       this.run = run;
-      this.isStored = isStored;
+      this.calls = calls;
     }
   }
 
-  KeyedRequests(Run run, boolean isStored) {
-    this(new Shared(run, isStored), List.of());
+  /**
+   * Begins an attempt.
+   *
+   * @param calls null if the run is not {@linkplain #isStored stored}
+   */
+  KeyedRequests(Run run, @Nullable CallRecord calls) {
+    this(new Shared(run, calls), List.of());
+    shared.keys.begin(this);
   }
 
   private KeyedRequests(Shared shared, List<Repetition> position) {
     this.shared = shared;
     this.position = position;
+  }
+
+  /**
+   * Returns the attempt that a request with a key belongs to: that of the calling thread, or else
+   * the one that has taken the key and passed it to this thread.
+   */
+  public static Optional<KeyedRequests> sending(String key) {
+    Optional<KeyedRequests> own = UnitOfWork.current().requests();
+    return own.filter(KeyedRequests::isStored).or(() -> TakenKeys.ownerOf(key)).or(() -> own);
+  }
+
+  /** Returns the keys that the application has asked for in this attempt. */
+  public TakenKeys keys() {
+    return shared.keys;
+  }
+
+  /** Returns what became of the requests of this attempt. */
+  public RequestResults results() {
+    return shared.results;
+  }
+
+  /** Returns whether this attempt has taken a key, or may have sent one. */
+  boolean hasUsedKeys() {
+    return anyMayHaveArrived() || shared.keys.hasRunKey() || !shared.keys.named().isEmpty();
+  }
+
+  /**
+   * Returns whether this attempt has neither taken a key nor made a call. The answer is final,
+   * because a thread that has outlived such an attempt gets no key by name.
+   */
+  public boolean sealIfUnused() {
+    return shared.calls != null && shared.calls.isUnused() && shared.keys.sealIfUnused();
   }
 
   /** Returns the run of this attempt. */
@@ -90,7 +130,7 @@ public final class KeyedRequests {
 
   /** Returns false if the run is only a loop outside any task, saga step or idempotent action. */
   public boolean isStored() {
-    return shared.isStored;
+    return shared.calls != null;
   }
 
   KeyedRequests inNewLoop() {

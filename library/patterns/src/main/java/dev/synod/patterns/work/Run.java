@@ -12,9 +12,9 @@ public interface Run {
 
   /** Whether an earlier attempt may have sent the requests of this one. */
   enum EarlierAttempts {
-    /** This is the first attempt. */
+    /** This is the first attempt, or the earlier ones have recorded that they sent nothing. */
     NONE,
-    /** There was an earlier attempt. Which requests it has sent is not stored. */
+    /** An earlier attempt may have sent any request of this one. */
     POSSIBLE,
     /** A failed attempt leaves no record, so this attempt may or may not be the first. */
     UNRECORDED
@@ -32,12 +32,12 @@ public interface Run {
   /** Returns whether an earlier attempt may have sent requests. */
   EarlierAttempts earlierAttempts();
 
-  /** Returns whether an earlier attempt may have begun more than the given time ago. */
+  /** Returns whether an earlier attempt may have sent a request more than the given time ago. */
   default boolean hasAttemptOlderThan(Duration time) {
     return false;
   }
 
-  /** Returns whether a key is the one that the application gets for the whole run with an ID. */
+  /** Returns whether a key is a named key of this run, or the key of a whole run with an ID. */
   default boolean isOwnKey(String key) {
     return false;
   }

@@ -93,7 +93,8 @@ public final class UnitOfWork {
 
   /** Returns this unit with new records of calls and requests, for one attempt of a run. */
   public UnitOfWork attemptOf(Run run) {
-    return new UnitOfWork(ofCaller, timeout, new CallRecord(run), new KeyedRequests(run, true));
+    CallRecord record = new CallRecord(run);
+    return new UnitOfWork(ofCaller, timeout, record, new KeyedRequests(run, record));
   }
 
   /**
@@ -105,7 +106,7 @@ public final class UnitOfWork {
       return this;
     }
     KeyedRequests outer =
-        requests == null ? new KeyedRequests(new UnstoredRun(null), false) : requests;
+        requests == null ? new KeyedRequests(new UnstoredRun(null), null) : requests;
     return new UnitOfWork(ofCaller, timeout, calls, outer.inNewLoop());
   }
 

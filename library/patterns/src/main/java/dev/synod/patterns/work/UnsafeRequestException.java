@@ -40,6 +40,11 @@ public final class UnsafeRequestException extends IllegalArgumentException {
         null);
   }
 
+  /** Returns this exception with a further sentence of advice. */
+  public UnsafeRequestException withAdvice(String sentence) {
+    return new UnsafeRequestException(getMessage() + " " + sentence, ambiguousKey);
+  }
+
   /** Returns a key lifetime as it is written in a property, such as {@code 24h}. */
   public static String describe(Duration lifetime) {
     return lifetime.toString().substring(2).toLowerCase(Locale.ROOT);

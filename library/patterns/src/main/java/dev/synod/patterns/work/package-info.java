@@ -11,7 +11,8 @@
  *   <li>The <em>timeout</em> of a task or a saga step bounds the calls of that attempt.
  *   <li>The <em>call record</em> tracks whether anything has left the process.
  *   <li>The <em>run</em> has the identity that all attempts share, from which idempotency keys
- *       derive. The <em>keyed requests</em> are those that the current attempt has sent.
+ *       derive. The <em>taken keys</em> are those that the current attempt has asked for, and the
+ *       <em>keyed requests</em> are those that it has sent.
  * </ul>
  */
 @Internal

@@ -62,7 +62,7 @@ class SagasTest {
   }
 
   @Test
-  void dataThatCannotBeStoredAreShownToNobody() {
+  void dataThatCannotBeStoredParkTheSagaAndAreShownToNobody() {
     Order large = new Order("hat".repeat(1 << 20), 2_000, "");
     Saga<Order> tailor =
         Saga.of("checkout", Order.class)
@@ -72,8 +72,12 @@ class SagasTest {
       Sagas<Order> sagas = new Sagas<>(leases, Shop.OPTIONS, tailor, List.of());
       SagaOutcome<Order> told = sagas.run("17", Shop.HAT);
 
-      assertThat(told).isInstanceOf(SagaOutcome.Compensated.class);
-      assertThat(sagas.find("17").orElseThrow().equals(told)).isTrue();
+      assertThat(told).isInstanceOf(SagaOutcome.Parked.class).isEqualTo(sagas.find("17").get());
+      assertThat(shop.effects).isEmpty();
+
+      shop.operator().cancel(shop.operator().parked().getFirst(), "ann");
+      assertThat(sagas.await("17", Duration.ofMinutes(1)))
+          .contains(new SagaOutcome.Compensated<>(Shop.HAT, "cancelled by ann"));
       assertThat(shop.effects).containsExactly("hat");
     });
   }

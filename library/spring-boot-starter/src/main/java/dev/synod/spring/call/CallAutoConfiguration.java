@@ -119,8 +119,8 @@ public final class CallAutoConfiguration {
    * @param retryOn Failures to retry. With {@code own-failures}, timeouts are not retried.
    * @param idempotent Whether the interceptor may repeat a request that has no idempotency key. By
    *     default, POST and PATCH are not repeated.
-   * @param idempotencyKey Whether the interceptor adds a missing Idempotency-Key header. Set {@code
-   *     synod.strict} as well, because the keys that derive from a request's body are deprecated.
+   * @param idempotencyKey Whether the interceptor derives a missing Idempotency-Key header. New
+   *     code sets the header itself, from {@code keyFor}.
    */
   @Internal
   public record Further(
@@ -217,6 +217,11 @@ public final class CallAutoConfiguration {
     @Bean
     static ApacheRetryBypass synodApacheRetryBypass() {
       return new ApacheRetryBypass();
+    }
+
+    @Bean
+    static ApacheRedirects synodApacheRedirects() {
+      return new ApacheRedirects();
     }
   }
 }

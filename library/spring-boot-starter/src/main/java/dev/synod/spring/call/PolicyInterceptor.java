@@ -8,6 +8,7 @@ import dev.synod.patterns.call.Deadlines;
 import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.call.UnavailableException;
 import dev.synod.patterns.idempotency.http.IdempotentHttp;
+import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.spring.call.Dependency.Target;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpRequest;
@@ -37,7 +39,10 @@ import org.springframework.web.client.RestClientResponseException;
  * @param targets finds the settings for an HTTP method and a path
  */
 record PolicyInterceptor(
-    String service, BiFunction<String, String, Target> targets, RequestKeys keys)
+    String service,
+    BiFunction<String, String, Target> targets,
+    RequestKeys keys,
+    FollowedRedirects redirects)
     implements ClientHttpRequestInterceptor {
 
   /** RFC 9110, section 9.2.1. */
@@ -45,6 +50,10 @@ record PolicyInterceptor(
 
   /** RFC 9110, section 9.2.2. */
   private static final List<String> OTHER_IDEMPOTENT_METHODS = List.of("PUT", "DELETE");
+
+  PolicyInterceptor(String service, BiFunction<String, String, Target> targets) {
+    this(service, targets, new RequestKeys(service), new FollowedRedirects(service));
+  }
 
   @Override
   public ClientHttpResponse intercept(
@@ -58,11 +67,12 @@ record PolicyInterceptor(
             : Optional.empty();
     key.ifPresent(added -> request.getHeaders().set(IdempotentHttp.KEY, added.value()));
     try {
-      ClientHttpResponse response = call(target, request, () -> attempt(request, body, execution));
+      Received response = call(target, request, () -> attempt(request, body, execution));
       // An error such as 409 can mean that an earlier attempt with this key is still running.
       if (!response.getStatusCode().isError()) {
         key.ifPresent(added -> added.onSuccess().run());
       }
+      response.reportReading(request.getHeaders().getFirst(IdempotentHttp.KEY));
       return response;
     } catch (IOException
         | UncheckedIOException
@@ -73,8 +83,7 @@ record PolicyInterceptor(
     }
   }
 
-  private ClientHttpResponse call(
-      Target target, HttpRequest request, Attempt<ClientHttpResponse, IOException> attempt)
+  private Received call(Target target, HttpRequest request, Attempt<Received, IOException> attempt)
       throws IOException {
     Calls calls = target.overHttp();
     boolean retries = !Deadlines.ofJvm().isInCall();
@@ -103,10 +112,13 @@ record PolicyInterceptor(
     return request.getHeaders().getFirst(IdempotentHttp.KEY) != null;
   }
 
-  private static ClientHttpResponse attempt(
-      HttpRequest request, byte[] body, ClientHttpRequestExecution execution) throws IOException {
+  private Received attempt(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
+      throws IOException {
     Received received;
-    try (ClientHttpResponse response = execution.execute(withRemainingTime(request), body)) {
+    boolean needsResult = hasKey(request) && !isSafe(request);
+    FollowedRedirects.Sender sender = () -> execution.execute(withRemainingTime(request), body);
+    try (ClientHttpResponse response =
+        needsResult ? redirects.requireResult(request, sender) : sender.send()) {
       received =
           new Received(
               response.getStatusCode(),
@@ -118,7 +130,7 @@ record PolicyInterceptor(
     // Whichever request has deleted the resource, it is gone.
     boolean isDeleted =
         request.getMethod().equals(HttpMethod.DELETE) && (status == 404 || status == 410);
-    if (hasKey(request) && !isSafe(request) && !isDeleted) {
+    if (needsResult && !isDeleted) {
       received.requireResult();
     }
     received.requireAvailable();
@@ -167,12 +179,20 @@ record PolicyInterceptor(
     private final String text;
     private final HttpHeaders headers;
     private final byte[] body;
+    private volatile Runnable onReading = () -> {};
 
     Received(HttpStatusCode status, String text, HttpHeaders headers, byte[] body) {
       this.status = status;
       this.text = text;
       this.headers = headers;
       this.body = body;
+    }
+
+    /** Tells the run when the body is read, in which a provider can report a decline. */
+    void reportReading(@Nullable String key) {
+      if (key != null && status.is2xxSuccessful()) {
+        KeyedRequests.sending(key).ifPresent(run -> onReading = run.results().awaitReading(key));
+      }
     }
 
     void requireResult() throws UnavailableException {
@@ -230,6 +250,9 @@ record PolicyInterceptor(
 
     @Override
     public InputStream getBody() {
+      if (body.length > 0) {
+        onReading.run();
+      }
       return new ByteArrayInputStream(body);
     }
 

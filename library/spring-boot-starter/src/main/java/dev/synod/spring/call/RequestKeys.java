@@ -76,13 +76,14 @@ final class RequestKeys {
 
   /** Logs once that a run sends a request which its next attempt would send again. */
   void explainMissingKey(HttpRequest request) {
-    if (StrictMode.isEnabled()
-        && UnitOfWork.current().requests().filter(KeyedRequests::isStored).isPresent()
+    if (UnitOfWork.current().requests().filter(KeyedRequests::isStored).isPresent()
         && !unkeyedExplained.getAndSet(true)) {
-      LOG.info(
+      LOG.warn(
           "A {} request to '{}' has no Idempotency-Key, so it takes effect again if its task, saga"
-              + " step or @Idempotent method is retried. If the service supports keys, set"
-              + " synod.calls.{}.idempotency-key=true. Otherwise, use a task with attempts=1.",
+              + " step or @Idempotent method is retried. If the service supports keys, set the"
+              + " header to keyFor(NAME) of the Task, StepKey or ActionContext. If a repeated"
+              + " request does no harm, set synod.calls.{}.idempotent=true. Otherwise, use a task"
+              + " with attempts=1. This is logged once.",
           request.getMethod(),
           service,
           service);
@@ -170,7 +171,7 @@ final class RequestKeys {
       LOG.info(
           "A request to '{}' has a random Idempotency-Key, because its thread runs no task, saga"
               + " step or @Idempotent method. If the caller repeats its work, the service sees a"
-              + " new request. To prevent that, set the header.",
+              + " new request. To prevent that, set the header to keyFor(NAME) of such work.",
           service);
     }
   }

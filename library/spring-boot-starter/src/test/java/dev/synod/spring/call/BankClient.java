@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.UUID;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
@@ -72,6 +73,16 @@ record BankClient(CallPolicies policies, RestClient intercepted, RestClient plai
         .body(body)
         .retrieve()
         .toBodilessEntity();
+  }
+
+  /** Prepares a request with a key of the application, through the interceptor. */
+  RestClient.ResponseSpec post(String path, UUID key, String body) {
+    return intercepted
+        .post()
+        .uri(path)
+        .header("Idempotency-Key", key.toString())
+        .body(body)
+        .retrieve();
   }
 
   /** Sends a key of the application in a wrapped call, without the interceptor. */

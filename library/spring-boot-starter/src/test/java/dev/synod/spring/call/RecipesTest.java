@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.patterns.framework.Scope;
+import dev.synod.patterns.idempotency.ActionContext;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.idempotency.Outcome;
@@ -23,6 +24,7 @@ import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.SignalResult;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
+import dev.synod.patterns.task.Task;
 import dev.synod.patterns.task.TaskOperator;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
@@ -36,6 +38,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +85,14 @@ class RecipesTest {
   }
 
   RecipesTest(Dialect dialect) throws IOException {
-    shop = new Shop(dialect, "bank.max-attempts=2");
+    shop = new Shop(dialect, "bank.max-attempts=2", "bank.idempotency-key=false");
     queues = shop.queues;
-    bank = shop.bank.intercepted();
+    var interceptors = new CallInterceptors(shop.bank.policies());
+    bank = bank(shop.bank.plain().mutate(), interceptors, shop.provider.url());
+  }
+
+  RestClient bank(RestClient.Builder builder, CallInterceptors interceptors, String url) {
+    return builder.baseUrl(url).requestInterceptor(interceptors.to("bank")).build();
   }
 
   @AfterEach
@@ -94,7 +102,12 @@ class RecipesTest {
 
   Order charge(Order order, StepKey key) throws StepRefusedException {
     try {
-      bank.post().uri("/charges").body(order).retrieve().toBodilessEntity();
+      bank.post()
+          .uri("/charges")
+          .header("Idempotency-Key", key.keyFor("charge").toString())
+          .body(order)
+          .retrieve()
+          .toBodilessEntity();
       return order;
     } catch (HttpClientErrorException error) {
       if (error.getStatusCode().value() == 402) {
@@ -133,7 +146,7 @@ class RecipesTest {
   }
 
   Checkout pay(Checkout checkout, StepKey key) {
-    return new Checkout(checkout.id(), post("/charges", key.toString(), checkout.id()));
+    return new Checkout(checkout.id(), post("/charges", key.keyFor("charge"), checkout.id()));
   }
 
   void refund(Checkout checkout, StepKey key) {
@@ -143,13 +156,13 @@ class RecipesTest {
     } catch (HttpClientErrorException declined) {
       return;
     }
-    post("/refunds", key + "/refund", charge);
+    post("/refunds", key.compensationKeyFor("refund"), charge);
   }
 
-  String post(String path, String key, Object body) {
+  String post(String path, UUID key, Object body) {
     return bank.post()
         .uri(path)
-        .header("Idempotency-Key", key)
+        .header("Idempotency-Key", key.toString())
         .body(body)
         .retrieve()
         .body(String.class);
@@ -202,7 +215,7 @@ class RecipesTest {
     assertThat(checkouts.find("17").orElseThrow())
         .isInstanceOf(SagaOutcome.Parked.class)
         .asString()
-        .contains("may have expired", "as new.");
+        .contains("may have expired", "as new.", "needs compensationKeyFor.");
     assertThat(shop.provider.ledger()).containsExactly("/charges 17");
 
     SagaOperator operator = SagaOperator.over(shop.store).withQueues(queues);
@@ -211,11 +224,11 @@ class RecipesTest {
         .containsInstanceOf(SagaOutcome.Compensated.class);
   }
 
-  void refund(List<Item> items) {
+  void refund(List<Item> items, Task task) {
     for (Item item : items) {
       bank.post()
           .uri("/refunds")
-          .header("Synod-Request-Name", item.id())
+          .header("Idempotency-Key", task.keyFor("refund " + item.id()).toString())
           .body(item.cents())
           .retrieve()
           .toBodilessEntity();
@@ -229,11 +242,40 @@ class RecipesTest {
     TaskOperator.Case task =
         shop.run((order, attempt) -> {
           List<Item> items = List.of(new Item("hat", 500), new Item("cap", 500));
-          refund(attempt.attempt() == 1 ? items : items.reversed());
+          refund(attempt.attempt() == 1 ? items : items.reversed(), attempt);
         });
 
     assertThat(task.state()).isEqualTo(TaskState.COMPLETED);
     assertThat(shop.provider.ledger()).containsExactly("/refunds 500", "/refunds 500");
+  }
+
+  private static void chargeWithOtherHeader(
+      CallPolicies policies, RestClient plain, Order order, Task task) {
+    policies
+        .to("bank")
+        .keyed(
+            new IdempotencyKey(task.keyFor("charge").toString()),
+            key ->
+                plain
+                    .post()
+                    .uri("/charges")
+                    .header("PayPal-Request-Id", key.value())
+                    .body(order)
+                    .retrieve()
+                    .toBodilessEntity());
+  }
+
+  @Test
+  void anotherHeaderHasTheSameKeyInEveryAttempt() throws Exception {
+    shop.provider.next(UNAVAILABLE, UNAVAILABLE, UNAUTHORIZED);
+
+    TaskOperator.Case task =
+        shop.run((order, it) ->
+            chargeWithOtherHeader(shop.bank.policies(), shop.bank.plain(), order, it));
+
+    assertThat(task.state()).isEqualTo(TaskState.COMPLETED);
+    List<String> keys = shop.provider.sent("PayPal-Request-Id");
+    assertThat(keys).hasSize(4).containsOnly(UUID.fromString(keys.getFirst()).toString());
   }
 
   @Test
@@ -242,7 +284,7 @@ class RecipesTest {
     try (var other = new Shop(Dialect.IETF_DRAFT)) {
       for (Shop tenant : List.of(shop, other)) {
         Tasks<Order> webhooks =
-            tenant.queue((order, task) -> post("/webhook", task.uniqueKey(), order));
+            tenant.queue((order, task) -> post("/webhook", task.keyFor("webhook"), order));
         tenant.add(webhooks.inOrderOf("customer"), "17", Shop.ORDER);
 
         assertThat(tenant.afterAMinute().state()).isEqualTo(TaskState.COMPLETED);
@@ -254,7 +296,7 @@ class RecipesTest {
   Tasks<Round> reminders() {
     Tasks<Round> rounds = queues.of("reminders", Round.class);
     return rounds.handleInTransaction((round, task, connection) -> {
-      if (remindIfUnpaid(round.order())) {
+      if (remindIfUnpaid(round.order(), task)) {
         Round next = new Round(round.order(), round.number() + 1);
         String id = next.order() + "/" + next.number();
         rounds.in(connection).after(Duration.ofDays(3)).add(id, next);
@@ -262,8 +304,8 @@ class RecipesTest {
     });
   }
 
-  private boolean remindIfUnpaid(String order) {
-    bank.post().uri("/reminders").body(order).retrieve().toBodilessEntity();
+  private boolean remindIfUnpaid(String order, Task task) {
+    post("/reminders", task.keyFor("reminder"), order);
     return shop.provider.ledger().size() < 6;
   }
 
@@ -331,7 +373,7 @@ class RecipesTest {
     Sagas<Order> checkouts =
         shop.sagas(
             reserving().await("paid", Item.class, Duration.ofHours(1), (order, item) -> order));
-    Tasks<Order> refunds = shop.queue((order, task) -> refund(List.of(new Item("hat", 500))));
+    Tasks<Order> refunds = shop.queue((order, task) -> refund(List.of(new Item("hat", 500)), task));
     shop.provider.next(SLOW);
     shop.start(checkouts);
     shop.time.runDue();
@@ -350,7 +392,7 @@ class RecipesTest {
 
   @Test
   void aRescheduledTaskRunsOnceAndItsCanceledIdIsRejected() throws Exception {
-    Tasks<Order> reminders = shop.queue((order, task) -> remindIfUnpaid(order.id()));
+    Tasks<Order> reminders = shop.queue((order, task) -> remindIfUnpaid(order.id(), task));
     shop.provider.next(LOST_RESPONSE);
     try (Connection connection = shop.database.getConnection()) {
       Tasks<Order> later = reminders.in(connection).after(Duration.ofHours(1));
@@ -374,7 +416,7 @@ class RecipesTest {
                 new IdempotencyScope("", "pay"),
                 new IdempotencyKey("17"),
                 "",
-                () -> charge(Shop.ORDER, new StepKey("", "", "")).id());
+                () -> post("/charges", ActionContext.current().keyFor("charge"), Shop.ORDER));
     shop.provider.next(SLOW);
     assertThat(List.of(request.call(), request.call()))
         .hasOnlyElementsOfType(Outcome.Unresolved.class);

@@ -27,6 +27,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.h2.jdbcx.JdbcDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -68,6 +69,11 @@ final class Shop implements AutoCloseable {
   TaskOperator.Case run(TaskHandler<Order> handler) throws SQLException {
     add(queue(handler), "17", ORDER);
     return afterAMinute();
+  }
+
+  /** Runs work in a new thread. The JDK's HTTP client needs the common pool for itself. */
+  static void inOtherThread(Runnable work) {
+    CompletableFuture.runAsync(work, Thread.ofVirtual()::start).join();
   }
 
   Idempotency idempotency() {

@@ -261,7 +261,7 @@ class StrictKeysTest {
             }
           });
 
-      assertThat(task.note()).contains("Append a different suffix");
+      assertThat(task.note()).contains("its own name in keyFor");
       assertThat(shop.retryAsOperator().state()).isEqualTo(TaskState.DEAD);
       assertThat(shop.provider.sent("Idempotency-Key")).hasSize(1);
     }

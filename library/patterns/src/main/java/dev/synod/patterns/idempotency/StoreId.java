@@ -1,5 +1,6 @@
 package dev.synod.patterns.idempotency;
 
+import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.Entry;
@@ -23,7 +24,12 @@ final class StoreId {
   private static final String KEY = "store-id";
 
   private final Leases leases;
-  private volatile @Nullable String id;
+  private final Cache inJvm = new Cache();
+
+  /** The ID that a process has read. */
+  private static final class Cache {
+    volatile @Nullable String id;
+  }
 
   /**
    * Creates an instance that has read nothing yet.
@@ -36,17 +42,24 @@ final class StoreId {
 
   /** Returns the ID. The first call of a process reads it, and creates or renews its entry. */
   String get() {
-    String known = id;
+    Cache cache = cache();
+    String known = cache.id;
     if (known == null) {
       known = load();
-      id = known;
+      cache.id = known;
     }
     return known;
   }
 
   /** Returns the ID if this process has read it. */
   Optional<String> ifRead() {
-    return Optional.ofNullable(id);
+    return Optional.ofNullable(cache().id);
+  }
+
+  /** This instance outlives a simulated process and the data of its run, and the ID must not. */
+  private Cache cache() {
+    SimulationHook.ProcessHost process = SimulationHook.current();
+    return process == null ? inJvm : process.counterpart(this, Cache.class, Cache::new);
   }
 
   private String load() {

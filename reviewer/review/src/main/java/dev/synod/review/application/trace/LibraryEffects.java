@@ -254,7 +254,8 @@ record LibraryEffects(Interpreter interpreter) {
           : random;
     }
     if (row.has(Trait.KEYED)) {
-      return RemoteCalls.asKey(Value.UNKNOWN, derive(call));
+      // A key is only as stable as the name from which it derives.
+      return RemoteCalls.asKey(Value.derivedFrom(call.arguments()), derive(call));
     }
     if (row.result().isEmpty()) {
       return derive(call);

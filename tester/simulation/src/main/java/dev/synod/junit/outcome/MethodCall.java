@@ -194,13 +194,19 @@ public final class MethodCall {
         : Effect.Kind.CALL;
   }
 
-  /** Looks for an idempotency key among the parameters and their fields. */
+  /** Looks for an idempotency key among the parameters, their types and their fields. */
   private @Nullable String key(List<Value> values) {
     Parameter[] parameters = method.getParameters();
     for (int at = 0; at < Math.min(parameters.length, values.size()); at++) {
       if (values.get(at) instanceof Value.Text(String text)
           && (KeyNames.isOfPayload(parameters[at].getName()) || isAnnotatedAsKey(parameters[at]))) {
         return text;
+      }
+      if (KeyNames.isCertain(parameters[at].getType().getSimpleName())
+          && values.get(at) instanceof Value.Fields(Map<String, Value> fields)
+          && fields.size() == 1
+          && fields.values().iterator().next() instanceof Value.Text(String wrapped)) {
+        return wrapped;
       }
       String inside = keyIn(values.get(at));
       if (inside != null) {

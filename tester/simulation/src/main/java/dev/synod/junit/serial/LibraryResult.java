@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.SagaNames;
 import dev.synod.patterns.queue.StoredTask;
 import dev.synod.patterns.queue.TaskState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +45,6 @@ record LibraryResult(Symptom symptom, String subject) {
           switch (step.kind()) {
             case DEAD_LETTERS_TASK -> Symptom.DEAD_TASK;
             case PARKS_SAGA -> Symptom.PARKED_SAGA;
-            case FINDS_KEY_UNRESOLVED -> Symptom.UNRESOLVED_REQUEST;
             case SKIPS_JOB -> Symptom.SKIPPED_JOB;
             case REPLAYS_KEY -> calls.expectsDistinctKeys() ? Symptom.BROAD_KEY : null;
             default -> null;
@@ -53,7 +53,24 @@ record LibraryResult(Symptom symptom, String subject) {
         all.add(new LibraryResult(symptom, step.subject()));
       }
     }
+    all.addAll(unresolvedRequests(calls.steps()));
     return List.copyOf(all);
+  }
+
+  /**
+   * Returns the requests that stay unresolved. A retry that claims the key runs the request again.
+   */
+  private static Collection<LibraryResult> unresolvedRequests(List<LibraryStep> steps) {
+    Map<List<String>, LibraryResult> unresolved = new LinkedHashMap<>();
+    for (LibraryStep step : steps) {
+      List<String> request = List.of(step.subject(), step.id());
+      if (step.kind() == LibraryStep.Kind.FINDS_KEY_UNRESOLVED) {
+        unresolved.put(request, new LibraryResult(Symptom.UNRESOLVED_REQUEST, step.subject()));
+      } else if (step.kind() == LibraryStep.Kind.CLAIMS_KEY) {
+        unresolved.remove(request);
+      }
+    }
+    return unresolved.values();
   }
 
   /** Returns whether this is a question even if the run equals a serial order. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.synod.junit.Network;
 import dev.synod.junit.Simulation;
 import dev.synod.junit.run.RunThreads;
+import dev.synod.patterns.idempotency.IdempotencyKey;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.lang.reflect.Proxy;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ByteArrayResource;
@@ -30,6 +32,12 @@ class MethodCallTest {
     String charge(List<String> items);
 
     String refund(Refund refund);
+
+    String pay(UUID idempotencyKey);
+
+    String transfer(IdempotencyKey reference);
+
+    String book(UUID account);
 
     void updateAddress(String address);
 
@@ -104,6 +112,23 @@ class MethodCallTest {
             tuple("Bank.updateAddress", Effect.Kind.CALL, true),
             tuple("Bank.publishReceipt", Effect.Kind.MESSAGE, true));
     assertThat(effects.getFirst().payload()).isEqualTo(Value.of(List.of("tea")));
+  }
+
+  @Test
+  void aKeyCanBeAUuidOrHaveATypeOfItsOwn() {
+    UUID key = new UUID(1, 7);
+    List<Effect> effects =
+        effects(
+            Bank.class,
+            bank -> {
+              bank.pay(key);
+              bank.transfer(new IdempotencyKey(key.toString()));
+              bank.book(key);
+            });
+
+    assertThat(effects)
+        .extracting(Effect::key)
+        .containsExactly(key.toString(), key.toString(), null);
   }
 
   @Test

@@ -117,6 +117,16 @@ class SynodPatternsTest {
   }
 
   @Test
+  void requestThatRunsAgainChargesOnceWithItsKey() {
+    MANY.run(run -> Workloads.payment(run, true));
+  }
+
+  @Test
+  void keyWhoseNameDiffersInARetryIsFoundToChargeTwice() {
+    assertFound(run -> Workloads.payment(run, false)).contains("charged twice");
+  }
+
+  @Test
   void leaseThatEndsDuringTheWorkLosesAnUpdate() {
     assertFound(run -> Workloads.increment(run, run::store, false))
         .contains("lost update", "pauses for", "acquired the lock while");

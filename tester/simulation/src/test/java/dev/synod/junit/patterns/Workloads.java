@@ -9,6 +9,13 @@ import dev.synod.junit.SimulatedProcess;
 import dev.synod.junit.SimulatedRun;
 import dev.synod.junit.patterns.Fakes.Counter;
 import dev.synod.junit.patterns.Fakes.Stock;
+import dev.synod.patterns.idempotency.ActionContext;
+import dev.synod.patterns.idempotency.FailureClassifier;
+import dev.synod.patterns.idempotency.Idempotency;
+import dev.synod.patterns.idempotency.IdempotencyKey;
+import dev.synod.patterns.idempotency.IdempotencyOptions;
+import dev.synod.patterns.idempotency.IdempotencyOptions.Recovery;
+import dev.synod.patterns.idempotency.IdempotencyScope;
 import dev.synod.patterns.lease.Leases;
 import dev.synod.patterns.lock.DistributedLock;
 import dev.synod.patterns.lock.Purpose;
@@ -16,6 +23,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOptions;
 import dev.synod.patterns.saga.Sagas;
+import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.task.TaskQueues;
 import java.time.Duration;
@@ -23,6 +31,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /** Services on Synod's patterns, each in a safe and an unsafe version, for any store. */
@@ -71,15 +81,15 @@ final class Workloads {
   }
 
   interface Participant {
-    void apply(String step);
+    void apply(String step, UUID key);
 
-    void undo(String step);
+    void undo(String step, UUID key);
   }
 
   /** If it deduplicates, it also ignores an action that arrives after its compensation. */
   private static final class Ledger implements Participant {
     private final boolean deduplicates;
-    private final Set<String> seen = new HashSet<>();
+    private final Set<UUID> seen = new HashSet<>();
     private final List<String> effects = new ArrayList<>();
 
     Ledger(boolean deduplicates) {
@@ -87,15 +97,15 @@ final class Workloads {
     }
 
     @Override
-    public void apply(String step) {
-      if (seen.add(step) || !deduplicates) {
+    public void apply(String step, UUID key) {
+      if (seen.add(key) || !deduplicates) {
         effects.add(step);
       }
     }
 
     @Override
-    public void undo(String step) {
-      seen.add(step);
+    public void undo(String step, UUID key) {
+      seen.add(key);
       if (!effects.remove(step) && !deduplicates) {
         effects.add("refund without a " + step);
       }
@@ -110,13 +120,9 @@ final class Workloads {
     Saga<Order> saga =
         Saga.of("checkout", Order.class)
             .step(
-                "reserve",
-                (it, key) -> apply(services, "reserve", it),
-                (it, key) -> services.undo("reserve"))
+                "reserve", (it, key) -> apply(services, key, it), (it, key) -> undo(services, key))
             .step(
-                "charge",
-                (it, key) -> apply(services, "charge", it),
-                (it, key) -> services.undo("charge"));
+                "charge", (it, key) -> apply(services, key, it), (it, key) -> undo(services, key));
     CoordinationStore store = stores.get();
     SimulatedProcess shop =
         run.process("shop", self -> sagas(store, saga).recoverEvery(Duration.ofSeconds(10)));
@@ -132,9 +138,40 @@ final class Workloads {
     return new Sagas<>(Leases.over(store), SagaOptions.DEFAULT.onAnyStore(), saga, List.of());
   }
 
-  private static Order apply(Participant services, String step, Order order) {
-    services.apply(step);
+  private static Order apply(Participant services, StepKey key, Order order) {
+    services.apply(key.step(), key.keyFor("change"));
     return order;
+  }
+
+  private static void undo(Participant services, StepKey key) {
+    services.undo(key.step(), key.keyFor("change"));
+  }
+
+  /** A client sends a request to two processes in turn, and an interrupted request runs again. */
+  static void payment(SimulatedRun run, boolean keepsName) throws Exception {
+    Ledger charges = new Ledger(true);
+    Participant bank = run.remote(Participant.class, charges, RELIABLE);
+    IdempotencyOptions options = IdempotencyOptions.DEFAULT.withRecovery(Recovery.RUN_AGAIN);
+    for (String name : List.of("a", "b")) {
+      Callable<String> charge =
+          () -> {
+            bank.apply("charge", ActionContext.current().keyFor(keepsName ? "charge" : name));
+            return "paid";
+          };
+      run.process(name, self -> {})
+          .request(
+              "to " + name,
+              () ->
+                  new Idempotency(Leases.over(run.store()), options, FailureClassifier.cautious())
+                      .run(
+                          new IdempotencyScope("acme", "pay"),
+                          new IdempotencyKey("7"),
+                          "hat",
+                          charge));
+      run.join();
+      run.sleep(RECOVERY);
+    }
+    assertTrue(charges.effects.size() <= 1, "charged twice");
   }
 
   /** A request adds a task, whose handler sends a mail. */
@@ -148,7 +185,10 @@ final class Workloads {
             "shop",
             self ->
                 TaskQueues.over(store)
-                    .of("mail", Order.class, (order, task) -> mailer.apply(task.uniqueKey())));
+                    .of(
+                        "mail",
+                        Order.class,
+                        (order, task) -> mailer.apply("mail", task.keyFor("mail"))));
     Request<Boolean> order =
         shop.request(
             "order",

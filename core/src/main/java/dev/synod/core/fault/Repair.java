@@ -286,9 +286,9 @@ public enum Repair {
       "the request does not need the result",
       """
       Declare a bean with queues.of("name", Payload.class, (payload, task) -> ...), where queues
-      is the TaskQueues bean. Move the call into that handler, send task.uniqueKey() as its
-      Idempotency-Key, and wait for its result. Call tasks.add(id, payload) in the @Transactional
-      method that changes the rows.
+      is the TaskQueues bean. Move the call into that handler, send task.keyFor("name").toString()
+      as its Idempotency-Key, and wait for its result. Call tasks.add(id, payload) in the
+      @Transactional method that changes the rows.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -301,9 +301,11 @@ public enum Repair {
       "a later step can be declined",
       """
       Declare a Sagas bean for Saga.of("name", Data.class), with step(name, action, compensation)
-      for each call that can be undone, and pivot(name, action) for the last. Send key.toString()
-      as the Idempotency-Key, with a suffix in a compensation. Throw StepRefusedException on a
-      decline. Call sagas.start(id, data) in the @Transactional method that changes the rows.
+      for each call that can be undone, and pivot(name, action) for the last. Send
+      key.keyFor("name").toString() as the Idempotency-Key, or compensationKeyFor in a compensation,
+      on a client with the interceptor from CallInterceptors. Throw StepRefusedException on a
+      decline, and make your own checks in a step before the pivot. Call sagas.start(id, data) in
+      the @Transactional method that changes the rows.
       """,
       Fact.JPA,
       Fact.SQL,
@@ -324,8 +326,9 @@ public enum Repair {
       """
       Send an Idempotency-Key header that is the same in every attempt, and differs between
       operations. Derive it from the caller's key, the ID of the message or of a committed row, or
-      the period of a job, and never generate it within an attempt. Check that the receiver honors
-      the header.
+      the period of a job, and never generate it within an attempt. In a method with Synod's
+      @Idempotent, send ActionContext.current().keyFor("name").toString(). Check that the receiver
+      honors the header.
       """,
       Fact.CALL,
       Fact.REQUEST,
@@ -348,9 +351,10 @@ public enum Repair {
       "the key of a task or a step",
       "",
       """
-      Send an Idempotency-Key header with task.uniqueKey() in a task handler, or with
-      key.toString() in a saga step. Add a suffix for a compensation or a second call, and mark
-      the work as done only after the call. Check that the receiver honors the header.
+      Send keyFor("name").toString() of the Task or the StepKey as the Idempotency-Key header, or
+      compensationKeyFor in a compensation. Give each call its own name, which is the same in every
+      attempt, and mark the work as done only after the call. Check that the receiver honors the
+      header.
       """,
       Fact.CALL,
       Fact.TASK,

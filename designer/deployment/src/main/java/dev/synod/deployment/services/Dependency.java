@@ -48,6 +48,11 @@ record Dependency(String id, Kind kind, @Nullable Integer bulkhead, List<Use> us
     boolean isIdempotent() {
       return policy.attempts() > 1 && !policy.idempotencyKey();
     }
+
+    /** Whether the application must send an idempotency key in an HTTP header. */
+    boolean needsKeyHeader() {
+      return callee.kind() != Kind.DATA && policy.idempotencyKey();
+    }
   }
 
   /** Returns the dependencies of a service, in the order of their first calls. */

@@ -24,7 +24,7 @@ record ServicePage(DesignedService service) {
         .with("http", service.callsOverHttp())
         .with("data", uses.stream().anyMatch(use -> use.callee().kind() == Kind.DATA))
         .with("fallbacks", uses.stream().anyMatch(use -> use.policy().fallback()))
-        .with("keys", uses.stream().anyMatch(ServicePage::sendsKey))
+        .with("keys", needingKeys(uses))
         .with("keyed", names(keyed().filter(each -> !callsOthers(each))))
         .with("keyed-callers", names(keyed().filter(this::callsOthers)))
         .with("unrouted", names(service.unrouted().stream()))
@@ -86,8 +86,12 @@ record ServicePage(DesignedService service) {
         .anyMatch(use -> use.callers().contains(endpoint.id()));
   }
 
-  private static boolean sendsKey(Use use) {
-    return use.callee().kind() != Kind.DATA && use.policy().idempotencyKey();
+  private static String needingKeys(List<Use> uses) {
+    return uses.stream()
+        .filter(Use::needsKeyHeader)
+        .map(use -> Escape.code(use.callee().name()))
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 
   private static String names(Stream<Endpoint> endpoints) {

@@ -69,14 +69,13 @@ record StarterSettings(DesignedService service) {
     values.put(
         "timeout",
         Yaml.millis(covered.stream().mapToDouble(use -> use.policy().timeoutMs()).max().orElse(0)));
-    values.put(
-        "attempts", covered.stream().mapToInt(use -> use.policy().attempts()).min().orElse(1));
+    int attempts = covered.stream().mapToInt(use -> use.policy().attempts()).min().orElse(1);
+    values.put("attempts", attempts);
     values.put("wait", Yaml.millis(covered.getFirst().callee().backoffMs()));
     boolean idempotent = !unrouted.isEmpty() && unrouted.stream().allMatch(Use::isIdempotent);
-    boolean keyed = unrouted.stream().anyMatch(use -> use.policy().idempotencyKey());
     values.put("idempotent", http && idempotent);
-    values.put("keyed", http && keyed);
-    values.put("uses", dependency.uses().stream().map(use -> values(use, keyed)).toList());
+    values.put("keyed", attempts > 1 && unrouted.stream().anyMatch(Use::needsKeyHeader));
+    values.put("uses", dependency.uses().stream().map(StarterSettings::endpoint).toList());
     return values;
   }
 
@@ -89,9 +88,8 @@ record StarterSettings(DesignedService service) {
     return Objects.toString(dependency.bulkhead(), sum == 0 ? "" : Long.toString(sum));
   }
 
-  private static Map<String, Object> values(Use use, boolean othersAreKeyed) {
+  private static Map<String, Object> endpoint(Use use) {
     boolean http = use.callee().kind() != Kind.DATA;
-    boolean keyed = use.policy().idempotencyKey();
     boolean shares = use.bulkhead() != null && use.isVariant();
     return Map.of(
         "key",
@@ -111,6 +109,6 @@ record StarterSettings(DesignedService service) {
         "idempotent",
         http && use.isIdempotent(),
         "keyed",
-        http && (keyed || othersAreKeyed) ? Boolean.toString(keyed) : "");
+        use.needsKeyHeader());
   }
 }

@@ -63,7 +63,8 @@ starter: |
       idempotent: true
   {{/idempotent}}
   {{#keyed}}
-      idempotency-key: true
+      # A write is retried only if it has an Idempotency-Key header. See README.md.
+      idempotent: false
   {{/keyed}}
       endpoints:
   {{#uses}}
@@ -86,7 +87,8 @@ starter: |
           idempotent: true
   {{/idempotent}}
   {{#keyed}}
-          idempotency-key: {{keyed}}
+          # Retried only with an Idempotency-Key header. See README.md.
+          idempotent: false
   {{/keyed}}
   {{/uses}}
   {{/dependencies}}

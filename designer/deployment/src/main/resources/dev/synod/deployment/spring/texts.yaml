@@ -359,8 +359,8 @@ tasks: |
 
 strict: |
 
-  # Synod's starter derives idempotency keys from the identity of each task, saga or request, and
-  # fails where it would otherwise only warn of a loss.
+  # Synod's starter gives each task and saga an ID of its own, which makes the keys from keyFor unique,
+  # and fails where it would otherwise only warn of a loss.
   synod.strict: true
   {{#lossy}}
   # The starter cannot confirm that a failover of {{lossy}} keeps every commit, and would not start.

@@ -36,6 +36,7 @@ class SagaCodeTest {
                     "checkout",
                     Pattern.SAGA,
                     new Step("inventory", "reserve", "release", Role.COMPENSATABLE),
+                    new Step(null, "carrier", "book", "cancel", Role.COMPENSATABLE),
                     new Step(null, "payments", "charge", "refund", Role.PIVOT),
                     new Step("orders", "place", null, Role.RETRIABLE)),
                 transaction("transfer", Pattern.LOCAL)));
@@ -43,7 +44,9 @@ class SagaCodeTest {
     assertThat(files).extracting(BuildFile::path).containsExactly("java/shop/CheckoutSaga.java");
     assertThat(files.getFirst().text())
         .containsSubsequence(
-            "Calls payments.charge, with {@code key.toString()} as the idempotency key",
+            "/** Compensates the preceding action with release. */",
+            "key.compensationKeyFor(\"undoCarrierBook\")",
+            "Calls payments.charge, with {@code key.keyFor(\"paymentsCharge\")}",
             "Saga.of(\"checkout\", codec)",
             ".step(\"inventory-reserve\", services::inventoryReserve, ",
             "services::undoInventoryReserve)",

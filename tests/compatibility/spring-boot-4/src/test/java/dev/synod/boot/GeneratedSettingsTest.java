@@ -64,6 +64,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.dao.QueryTimeoutException;
+import org.springframework.http.HttpMethod;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
@@ -204,6 +205,7 @@ class GeneratedSettingsTest {
         .contains(
             "no `route` for `buy`",
             "`interceptors.to(\"Ware_House\", \"v1.level-from-history\")`",
+            "Send a key with each request to `Ware_House.reserve`, `bank.charge`",
             "Use a fallback");
   }
 
@@ -239,15 +241,18 @@ class GeneratedSettingsTest {
   /** The timeouts are replaced, since a slow machine would reach the designed ones. */
   @ParameterizedTest
   @CsvSource({
-    "Ware_House, '',     /reservations, 2, true",
-    "Ware_House, '',     /levels,       2, false",
-    "Ware_House, '',     /other,        1, false",
-    "bank,       charge, /,             2, true",
-    "bank,       mail,   /,             1, false",
-    "bank,       '',     /,             1, true"
+    "Ware_House, '',     POST, /reservations, 2, true",
+    "Ware_House, '',     POST, /reservations, 1, false",
+    "Ware_House, '',     POST, /levels,       2, false",
+    "Ware_House, '',     POST, /other,        1, false",
+    "bank,       charge, POST, /,             2, true",
+    "bank,       charge, PUT,  /,             1, false",
+    "bank,       mail,   POST, /,             1, false",
+    "bank,       '',     POST, /,             1, true"
   })
-  void onlyAPostThatIsSafeToRepeatIsRetried(
-      String to, String name, String path, int requests, boolean keyed) throws IOException {
+  void onlyAWriteThatIsSafeToRepeatIsRetried(
+      String to, String name, String method, String path, int requests, boolean keyed)
+      throws IOException {
     Path file = build.resolve("services/checkout/application.yaml");
     Files.writeString(
         file.resolveSibling("patient.yaml"),
@@ -273,8 +278,12 @@ class GeneratedSettingsTest {
                     .requestInterceptor(
                         name.isEmpty() ? interceptors.to(to) : interceptors.to(to, name))
                     .build();
+            var request = client.method(HttpMethod.valueOf(method)).uri(path);
+            if (keyed) {
+              request.header("Idempotency-Key", "17");
+            }
             assertThatExceptionOfType(CallFailedException.class)
-                .isThrownBy(() -> client.post().uri(path).retrieve().toBodilessEntity());
+                .isThrownBy(() -> request.retrieve().toBodilessEntity());
           });
     } finally {
       server.stop(0);

@@ -2,6 +2,7 @@ package dev.synod.examples.orders;
 
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
@@ -17,11 +18,11 @@ class Mails {
 
   @Bean
   Tasks<Mail> mailQueue(TaskQueues queues) {
-    return queues.of("mail", Mail.class, (mail, task) -> send(mail, task.uniqueKey()));
+    return queues.of("mail", Mail.class, (mail, task) -> send(mail, task.keyFor("mail")));
   }
 
   /** A task can run twice, so the mail server needs the key to discard the duplicate. */
-  private static void send(Mail mail, String idempotencyKey) {
+  private static void send(Mail mail, UUID idempotencyKey) {
     LOG.info("Sending {} as {}", mail, idempotencyKey);
   }
 }

@@ -43,7 +43,7 @@ class Stock {
         queues.of(
             "purchase",
             Supplier.Purchase.class,
-            (purchase, task) -> supplier.send(purchase, task.uniqueKey()));
+            (purchase, task) -> supplier.send(purchase, task.keyFor("purchase")));
     this.database = JdbcClient.create(connections);
     this.connections = connections;
     this.transactions = transactions;

@@ -1,5 +1,6 @@
 package dev.synod.examples.orders;
 
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -17,7 +18,7 @@ class Supplier {
     return 1_000;
   }
 
-  void send(Purchase purchase, String idempotencyKey) {
+  void send(Purchase purchase, UUID idempotencyKey) {
     LOG.info("Buying {} as {}", purchase, idempotencyKey);
   }
 }

@@ -60,7 +60,7 @@ record LibraryResult(Symptom symptom, String subject) {
   /**
    * Returns the requests that stay unresolved. A retry that claims the key runs the request again.
    */
-  private static Collection<LibraryResult> unresolvedRequests(List<LibraryStep> steps) {
+  static Collection<LibraryResult> unresolvedRequests(List<LibraryStep> steps) {
     Map<List<String>, LibraryResult> unresolved = new LinkedHashMap<>();
     for (LibraryStep step : steps) {
       List<String> request = List.of(step.subject(), step.id());

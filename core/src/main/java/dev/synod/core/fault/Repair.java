@@ -303,9 +303,9 @@ public enum Repair {
       Declare a Sagas bean for Saga.of("name", Data.class), with step(name, action, compensation)
       for each call that can be undone, and pivot(name, action) for the last. Send
       key.keyFor("name").toString() as the Idempotency-Key, or compensationKeyFor in a compensation,
-      on a client with the interceptor from CallInterceptors. Throw StepRefusedException on a
-      decline, and make your own checks in a step before the pivot. Call sagas.start(id, data) in
-      the @Transactional method that changes the rows.
+      on a client with the interceptor from CallInterceptors. Throw key.declined("name", reason)
+      on a decline, and make your own checks in a step before the pivot. Call sagas.start(id, data)
+      in the @Transactional method that changes the rows.
       """,
       Fact.JPA,
       Fact.SQL,

@@ -73,7 +73,7 @@ final class KeyPolicy {
           """
           Requests to '%s' take effect once only under these conditions, which Synod cannot check:
             - The service honors each idempotency key for %s (key-lifetime).
-            - A client without the interceptor follows no redirect that turns a POST into a GET.
+            - A client follows no redirects, unless the interceptor sees its Idempotency-Key.
             - An attempt sends no request again after a lost response; only the call does.
             - HttpCalls.requireAvailable gets each response to a request with a key, and no other.
             - Each request has its own name in keyFor, which is the same in every attempt.

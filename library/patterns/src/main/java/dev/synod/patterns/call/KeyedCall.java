@@ -4,6 +4,8 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.work.KeyDigest;
 import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.RequestResults;
+import dev.synod.patterns.work.RequestResults.Reading;
+import dev.synod.patterns.work.RequestResults.Request;
 import dev.synod.patterns.work.RequestResults.Result;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.Run.EarlierAttempts;
@@ -106,6 +108,13 @@ final class KeyedCall {
     }
   }
 
+  /** What a call gives the application. */
+  private enum Ending {
+    VALUE,
+    CLIENTS_EXCEPTION,
+    WITHOUT_RESULT
+  }
+
   private record Latest(Outcome outcome, int status, Duration retryAfter) {
     static final Latest UNSEEN = new Latest(Outcome.UNSEEN, 0, Duration.ZERO);
     static final Latest NOT_SENT = new Latest(Outcome.NOT_SENT, 0, Duration.ZERO);
@@ -126,6 +135,9 @@ final class KeyedCall {
     volatile boolean hasArrived;
 
     volatile Latest latest = Latest.UNSEEN;
+
+    /** The request of a nested call that has sent the key, or a key in its place. */
+    volatile @Nullable Request nestedRequest;
 
     /** Whether Synod has seen a response in this attempt that is no result. */
     volatile boolean hasSeenDoubt;
@@ -260,7 +272,7 @@ final class KeyedCall {
         counted.close();
       }
       if (enclosing != null) {
-        enclosing.addNested(key, latest, arrivals.get() > 0);
+        enclosing.addNested(request(), latest, arrivals.get() > 0);
       }
     }
 
@@ -275,13 +287,15 @@ final class KeyedCall {
     }
 
     /** Records an attempt of a nested call, and whether any attempt of that call has arrived. */
-    void addNested(String nestedKey, Latest nested, boolean hasNestedArrived) {
-      if (key.equals(nestedKey)) {
+    void addNested(Request sent, Latest nested, boolean hasNestedArrived) {
+      if (key.equals(sent.key())) {
+        nestedRequest = sent;
         advance(nested);
         if (hasNestedArrived) {
           hasArrived = true;
         }
       } else if (nested.status() != 0 && latest.outcome() == Outcome.UNSEEN) {
+        nestedRequest = sent;
         latest = Latest.DELEGATED;
       }
     }
@@ -331,10 +345,11 @@ final class KeyedCall {
             .filter(it -> it.run().isOwnKey(key))
             .map(this::addWithOwnKey);
     Scope running = keys.countAsRunning(key);
-    boolean isJudgedByApplication = false;
+    requests.ifPresent(attempt -> attempt.results().begin(request()));
+    Ending ending = Ending.WITHOUT_RESULT;
     try (running) {
       T result = attempts.run();
-      isJudgedByApplication = true;
+      ending = Ending.VALUE;
       return result;
     } catch (CallRefusedException refused) {
       // A refusal tells the caller that the request has had no effect.
@@ -347,10 +362,12 @@ final class KeyedCall {
       }
       throw refused;
     } catch (Exception failure) {
-      isJudgedByApplication = mayPassForRefusal(failure);
+      ending = mayPassForRefusal(failure) ? Ending.CLIENTS_EXCEPTION : Ending.WITHOUT_RESULT;
       throw failure;
     } finally {
-      recordResult(isJudgedByApplication);
+      if (requests.isPresent()) {
+        recordResult(requests.get().results(), ending);
+      }
       boolean arrived = arrivals.get() > 0;
       if (arrived) {
         requests.ifPresent(attempt -> attempt.recordArrival(key, beganNanos));
@@ -364,26 +381,50 @@ final class KeyedCall {
     }
   }
 
-  /**
-   * Tells the run what became of the key.
-   *
-   * @param isPassedOn whether the application gets a value or a client's own exception
-   */
-  private void recordResult(boolean isPassedOn) {
-    RequestResults results = requests.map(KeyedRequests::results).orElse(null);
-    if (results == null) {
-      return;
-    }
+  private Request request() {
+    return new Request(key, policy.service());
+  }
+
+  /** Tells the run what became of the request. */
+  private void recordResult(RequestResults results, Ending ending) {
     Transmission last = lastTransmission;
-    Result withoutResult = arrivals.get() > 0 ? Result.UNANSWERED : Result.NOT_SENT;
-    switch (last == null ? Outcome.NOT_SENT : last.latest.outcome()) {
-      case DELEGATED -> results.recordReplaced(key);
-      case DECLINED -> results.record(key, Result.DECLINED, false);
-      case ANSWERED -> results.record(key, Result.SUCCEEDED, isPassedOn);
-      case UNSEEN ->
-          results.record(key, withoutResult, isPassedOn && last != null && !last.hasSeenDoubt);
-      case NOT_SENT, THROTTLED, IN_DOUBT -> results.record(key, withoutResult, false);
+    Request nested = last == null ? null : last.nestedRequest;
+    if (last == null) {
+      results.end(request(), Result.NOT_SENT, Reading.NONE);
+    } else if (nested != null
+        && (nested.key().equals(key) || last.latest.outcome() == Outcome.DELEGATED)) {
+      results.endEnclosing(request(), nested);
+    } else {
+      boolean isNamed = run.filter(it -> it.isNamedKey(key)).isPresent();
+      results.end(request(), resultOf(last, ending, isNamed), readingOf(last, ending, isNamed));
     }
+  }
+
+  private Result resultOf(Transmission last, Ending ending, boolean isNamed) {
+    Result withoutResult = arrivals.get() > 0 ? Result.UNANSWERED : Result.NOT_SENT;
+    return switch (last.latest.outcome()) {
+      case DECLINED -> Result.DECLINED;
+      case ANSWERED -> Result.SUCCEEDED;
+      case UNSEEN -> ending == Ending.VALUE && isNamed ? Result.SUCCEEDED : withoutResult;
+      // The refused connection can be that of a redirect, after the request was processed.
+      case NOT_SENT -> isNamed ? Result.UNANSWERED : withoutResult;
+      case THROTTLED, DELEGATED, IN_DOUBT -> withoutResult;
+    };
+  }
+
+  /**
+   * Some providers decline with status 200. A program with other than named keys cannot have stated
+   * such a decline, so its refusal implies one.
+   */
+  private static Reading readingOf(Transmission last, Ending ending, boolean isNamed) {
+    Outcome outcome = last.latest.outcome();
+    boolean isResult =
+        outcome == Outcome.ANSWERED || (outcome == Outcome.UNSEEN && !last.hasSeenDoubt);
+    if (!isResult || ending == Ending.WITHOUT_RESULT) {
+      return Reading.NONE;
+    }
+    boolean isSuccess = ending == Ending.VALUE || outcome == Outcome.ANSWERED;
+    return isNamed && isSuccess ? Reading.STATED : Reading.IMPLIED;
   }
 
   /** A key of the run cannot tell a second request from a retry of the first. */
@@ -501,10 +542,14 @@ final class KeyedCall {
   }
 
   private String unknownOutcome(int status) {
-    return ("status %d does not show whether an earlier request with the key %s has taken effect."
-            + " If '%s' uses this status only to decline a request without any effect, add it"
-            + " to the service's result statuses")
-        .formatted(status, key, policy.service());
+    String unknown =
+        "status %d does not show whether an earlier request with the key %s has taken effect"
+            .formatted(status, key);
+    return status == CONFLICT || ASKING_FOR_RESEND.contains(status)
+        ? unknown
+        : ("%s. If '%s' uses this status only to decline a request without any effect, and never"
+                + " for a key that is in use or has another body, add it to result-statuses")
+            .formatted(unknown, policy.service());
   }
 
   /** Stops the run if the request could arrive after the service has forgotten its key. */

@@ -21,7 +21,7 @@ final class EntryReader {
     }
     RequestRecord record = RequestRecord.decode(entry.key(), entry.value());
     StoredOutcome stored = record.outcome();
-    if (record.rerun() == RequestRecord.Rerun.RELEASED) {
+    if (record.rerun().isReleased()) {
       return Optional.empty();
     }
     if (record.rerun() == RequestRecord.Rerun.NEVER && stored instanceof StoredOutcome.Open open) {

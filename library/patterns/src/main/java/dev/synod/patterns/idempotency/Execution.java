@@ -28,6 +28,7 @@ import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
 import dev.synod.patterns.work.UnsafeRequestException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ final class Execution<T> {
    * it.
    */
   private static final int RACES = 1_000;
+
+  /** A record keeps 300 characters of a reason. */
+  private static final int SHOWN_KEYS = 3;
 
   private static final String UNDECLARED =
       "no call was sent, but the action may have had other effects; if it has none before its first"
@@ -205,9 +209,7 @@ final class Execution<T> {
   }
 
   private boolean hasRunKeys() {
-    return unfinished
-        .map(earlier -> earlier.rerun() != Rerun.WITH_CONTENT_KEYS)
-        .orElseGet(StrictMode::isEnabled);
+    return unfinished.map(earlier -> earlier.rerun().hasRunKeys()).orElseGet(StrictMode::isEnabled);
   }
 
   /** Returns the record of the earlier attempts, unless it shows that they have sent nothing. */
@@ -365,7 +367,8 @@ final class Execution<T> {
         ran.outcome() instanceof Outcome.Unresolved
             && earlierSender().isEmpty()
             && requests.sealIfUnused();
-    return keepingDoubt(checked(ran, context, unit.calls().orElseThrow()), requests);
+    ran = keepingDoubt(checked(ran, context, unit.calls().orElseThrow()), requests);
+    return namingKeys(ran, requests.keys().named());
   }
 
   /**
@@ -373,12 +376,29 @@ final class Execution<T> {
    */
   private RunResult<T> keepingDoubt(RunResult<T> ran, KeyedRequests requests) {
     if (ran.outcome() instanceof Outcome.Retry<T>(String reason)
-        && hasRunKeys()
+        && (hasRunKeys() || hasSentNamedKey(requests))
         && (requests.anyMayHaveArrived() || earlierSender().isPresent())) {
-      rerun = Rerun.RELEASED;
+      rerun = hasRunKeys() ? Rerun.RELEASED : Rerun.RELEASED_WITH_CONTENT_KEYS;
       return ran.as(ran(new StoredOutcome.Open(reason), ran.outcome()));
     }
     return ran;
+  }
+
+  private boolean hasSentNamedKey(KeyedRequests requests) {
+    return !requests.keys().named().isEmpty()
+        || earlierSender().filter(earlier -> earlier.rerun().isReleased()).isPresent();
+  }
+
+  /** Adds the named keys to the reason of an unresolved request, for a lookup at the provider. */
+  private RunResult<T> namingKeys(RunResult<T> ran, List<String> keys) {
+    if (keys.isEmpty() || !(ran.outcome() instanceof Outcome.Unresolved<T>(String reason))) {
+      return ran;
+    }
+    String first = String.join(", ", keys.subList(0, Math.min(keys.size(), SHOWN_KEYS)));
+    String named = "idempotency keys " + first + (keys.size() > SHOWN_KEYS ? " and others" : "");
+    return reason.startsWith(UnsafeRequestException.EXPIRED)
+        ? ran
+        : ran.as(ran(new StoredOutcome.Open(named + ": " + reason), ran.outcome()));
   }
 
   /**
@@ -474,7 +494,7 @@ final class Execution<T> {
   /** Writes the outcome under the claim, or releases the key. */
   private Outcome<T> conclude(Lease lease, RunResult<T> ran) throws InterruptedException {
     Outcome<T> outcome =
-        ran.outcome() instanceof Outcome.Retry && rerun != Rerun.RELEASED
+        ran.outcome() instanceof Outcome.Retry && !rerun.isReleased()
             ? released(lease, ran.outcome())
             : written(lease, ran);
     if (ran.failure() instanceof InterruptedException interrupt) {

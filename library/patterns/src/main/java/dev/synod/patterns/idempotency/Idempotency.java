@@ -269,13 +269,18 @@ public final class Idempotency {
   }
 
   /**
-   * Reads what the keys of strict mode depend on. Otherwise, the first action that derives a key
-   * reads it, which needs a second connection in a transaction.
+   * Reads what the keys of actions depend on. Otherwise, the first action that takes a key reads
+   * it, which needs a second connection in a transaction.
    */
   @Internal
   public void prepareKeys() {
-    if (StrictMode.isEnabled()) {
+    try {
       storeId.get();
+    } catch (StoreException unavailable) {
+      // Outside strict mode, only named keys need the ID, and the first of them reads it again.
+      if (StrictMode.isEnabled()) {
+        throw unavailable;
+      }
     }
   }
 

@@ -41,12 +41,22 @@ record RequestRecord(
     /** The action has met an {@code UnsafeRequestException}, and waits for an operator. */
     NEVER(3),
     /** The action has asked for a retry, which any recovery allows. It has run keys. */
-    RELEASED(4);
+    RELEASED(4),
+    /** Like {@link #RELEASED}, for an action that has sent a named key outside strict mode. */
+    RELEASED_WITH_CONTENT_KEYS(5);
 
     private final int version;
 
     Rerun(int version) {
       this.version = version;
+    }
+
+    boolean isReleased() {
+      return this == RELEASED || this == RELEASED_WITH_CONTENT_KEYS;
+    }
+
+    boolean hasRunKeys() {
+      return this != WITH_CONTENT_KEYS && this != RELEASED_WITH_CONTENT_KEYS;
     }
   }
 
@@ -170,7 +180,7 @@ record RequestRecord(
               .findFirst()
               .orElseThrow(() ->
                   new IllegalStateException(
-                      "record '%s' has version %d, expected 1 to 4".formatted(key, version)));
+                      "record '%s' has version %d, expected 1 to 5".formatted(key, version)));
       byte[] sum = new byte[FINGERPRINT];
       in.readFully(sum);
       Fingerprint fingerprint = Fingerprint.stored(Bytes.of(sum));

@@ -33,7 +33,7 @@ record RequestRun(
   }
 
   @Override
-  public boolean isOwnKey(String key) {
+  public boolean isNamedKey(String key) {
     return context.isNamedKey(key);
   }
 

@@ -19,7 +19,7 @@ public sealed interface TaskEvent {
               .formatted(
                   event.id(),
                   queue(),
-                  event.blocksKey() ? ", and blocks any later tasks of its key" : "",
+                  event.blocksKey() ? ", and blocks any later tasks of its ordering key" : "",
                   event.reason());
       case LeaseLost event ->
           "Task '%s' in queue '%s' was taken over by another worker".formatted(event.id(), queue());

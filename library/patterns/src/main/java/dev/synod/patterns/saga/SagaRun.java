@@ -343,12 +343,23 @@ final class SagaRun<T> {
       sent = sent.after(!requests.sealIfUnused());
       return failure;
     }
-    Optional<String> contradiction =
-        failure instanceof StepRefusedException ? sent.contradiction(requests) : Optional.empty();
-    sent = contradiction.isPresent() ? EarlierRequests.SETTLED : sent.afterPivot(requests);
-    return contradiction
-        .<Throwable>map(request -> UnsettledEffectException.refused(request, failure))
-        .orElse(failure);
+    if (!(failure instanceof StepRefusedException)) {
+      sent = sent.afterPivot(requests);
+      return failure;
+    }
+    Optional<String> contradiction = sent.contradiction(requests);
+    if (contradiction.isPresent()) {
+      sent = EarlierRequests.SETTLED; // Only the operator's retry continues at this step.
+      return UnsettledEffectException.refused(contradiction.get(), failure);
+    }
+    if (sent.leavesCrashUnresolved(requests.results())) {
+      String warning =
+          "Saga '%s' is compensated, although an earlier attempt of its pivot has left no record."
+              + " If the pivot calls a provider, check that it has had no effect there. With"
+              + " synod.strict=true, such a saga is parked";
+      leases.host().report(warning.formatted(entry.key()), failure);
+    }
+    return failure;
   }
 
   private void threw(Step.Single<T> step, Throwable failure, boolean timedOut)

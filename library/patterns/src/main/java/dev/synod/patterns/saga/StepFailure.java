@@ -43,9 +43,8 @@ record StepFailure(String step, Throwable thrown) {
     static UnsettledEffectException refused(String contradiction, Throwable refusal) {
       return new UnsettledEffectException(
           ("The pivot has refused, but %s. Check at the provider. To keep an effect, skip the step."
-                  + " If there is none, or you have undone it, retry: a new refusal then"
-                  + " compensates the saga, unless the step repeats a request that has succeeded."
-                  + " Refusal: %s")
+                  + " If there is none, retry, and a new refusal compensates the saga. If the step"
+                  + " has read a decline, it must throw StepKey.declined. Refusal: %s")
               .formatted(contradiction, refusal.getMessage()),
           refusal);
     }

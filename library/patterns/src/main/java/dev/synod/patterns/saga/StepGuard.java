@@ -231,6 +231,7 @@ public final class StepGuard {
   public static boolean begins(Connection connection, String key)
       throws SQLException, StepRefusedException {
     requireTransaction(connection);
+    UnitOfWork.current().requests().ifPresent(attempt -> attempt.results().recordGuard());
     if (inserted(connection, key, false)) {
       return true;
     }

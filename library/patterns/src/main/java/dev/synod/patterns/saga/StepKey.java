@@ -44,6 +44,22 @@ public record StepKey(String saga, String id, String step) {
     return TakenKeys.of(this).take(compensationKeys(), name);
   }
 
+  /**
+   * Returns the exception with which a step refuses because the provider has declined a request, as
+   * in {@code throw key.declined("charge", "the card was declined")}. Synod recognizes status 402
+   * by itself, but not a decline in the body of a success, or in the result of an SDK.
+   *
+   * <p>The statement covers only the latest result for that key in this attempt. The saga is still
+   * parked if that request is unanswered, or if another request of its pivot has succeeded.
+   *
+   * @param name the request's name in {@link #keyFor}
+   * @param reason stored with the saga
+   */
+  public StepRefusedException declined(String name, String reason) {
+    TakenKeys.of(this).decline(keyFor(name));
+    return new StepRefusedException(reason);
+  }
+
   NamedKeys actionKeys() {
     return new NamedKeys(List.of("saga action", saga, id, step));
   }

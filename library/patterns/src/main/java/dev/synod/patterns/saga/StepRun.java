@@ -42,17 +42,20 @@ record StepRun(
   }
 
   @Override
-  public boolean isOwnKey(String sent) {
-    return isKeyOfAction(sent) || key.compensationKeys().contains(sent);
+  public boolean isNamedKey(String sent) {
+    return key.actionKeys().contains(sent) || key.compensationKeys().contains(sent);
   }
 
-  private boolean isKeyOfAction(String sent) {
-    return (id().isPresent() && key.text().equals(sent)) || key.actionKeys().contains(sent);
+  @Override
+  public boolean isOwnKey(String sent) {
+    return isNamedKey(sent) || (id().isPresent() && key.text().equals(sent));
   }
 
   @Override
   public boolean inheritsKey(String sent) {
-    return !progress.phase().isForward() && isKeyOfAction(sent);
+    return !progress.phase().isForward()
+        && isOwnKey(sent)
+        && !key.compensationKeys().contains(sent);
   }
 
   @Override

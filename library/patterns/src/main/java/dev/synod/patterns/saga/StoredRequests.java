@@ -21,7 +21,7 @@ record StoredRequests(String step, int attempt, int interventions, EarlierReques
   private static final int STEP_CHARACTERS = 8;
   private static final Pattern TEXT =
       Pattern.compile(
-          "sent by ([0-9a-f]+) until ([0-9]{1,9}) ([0-9]{1,9}) ([a-z]+(?: [+?][^ :]*)*)");
+          "sent by ([0-9a-f]+) until ([0-9]{1,9}) ([0-9]{1,9}) ([a-z]+(?: [+?][^ :@]*@[^ :]*)*)");
 
   /** Returns a saga that is parked or waits for a retry, with a record of its requests. */
   static Progress add(Progress idle, EarlierRequests requests) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param id the run ID, if the saga was started in strict mode
  * @param since a time before which the current step has sent no request, if one is known
  * @param expired whether the saga is parked because a key of the current step may have expired
- * @param actions when the actions began, if the saga has a run ID
+ * @param actions when the actions began, if that is known
  * @param renames the steps that a migration has renamed after they may have begun, oldest first
  * @param ambiguous the keys that a step has tried to use for two requests
  * @param requests what the attempts of a step have sent, if the saga has waited or was parked there
@@ -76,7 +76,7 @@ record StoredRun(
   /** Returns this run at a step that has sent nothing before the given time. */
   StoredRun startingAt(Optional<Instant> now) {
     Optional<Instant> start = now.map(time -> time.truncatedTo(ChronoUnit.MILLIS));
-    Optional<Instant> first = actions.map(Actions::first).or(() -> id.flatMap(any -> start));
+    Optional<Instant> first = actions.map(Actions::first).or(() -> since).or(() -> start);
     return new StoredRun(
         id, start, false, first.map(time -> new Actions(time, time)), renames, ambiguous, requests);
   }

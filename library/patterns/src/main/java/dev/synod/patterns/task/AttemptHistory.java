@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * @param consecutive how many have done so since a handler last returned
  * @param crashes how many of the consecutive ones were isolated
  * @param isolated whether the next attempt has begun in {@link Isolation}
- * @param sent what the attempts may have sent. Earlier releases cannot read a history with this
- *     part, so they replace the history before they run the task, and leave no outdated record.
+ * @param sent what the attempts may have sent. {@code [sent=60]} precedes the history, and remains
+ *     true whatever follows. {@code unsent=60} is within it, where earlier releases cannot read it,
+ *     so they replace the history before they run the task.
  */
 record AttemptHistory(
     int attempts,
@@ -32,9 +33,10 @@ record AttemptHistory(
 
   private static final Pattern STORED =
       Pattern.compile(
-          " \\[attempts=(\\d{1,9})"
-              + "(?: unfinished=(\\d{1,9}) consecutive=(\\d{1,9}) crashes=(\\d{1,9}))?"
-              + "(?: (unsent|sent)=(\\d{1,12}))?( isolated)?]$");
+          "(?: \\[sent=(?<sent>\\d{1,12})])? \\[attempts=(?<attempts>\\d{1,9})"
+              + "(?: unfinished=(?<unfinished>\\d{1,9}) consecutive=(?<consecutive>\\d{1,9})"
+              + " crashes=(?<crashes>\\d{1,9}))?"
+              + "(?: unsent=(?<unsent>\\d{1,12}))?(?<isolated> isolated)?]$");
 
   static AttemptHistory failures(int attempts) {
     return new AttemptHistory(attempts, 0, 0, 0, false, SentRequests.UNKNOWN);
@@ -63,17 +65,19 @@ record AttemptHistory(
     if (!found.find()) {
       return Optional.empty();
     }
-    SentRequests sent =
-        found.group(5) == null
-            ? SentRequests.UNKNOWN
-            : new SentRequests(found.group(5).equals("sent"), Long.parseLong(found.group(6)));
-    boolean isolated = found.group(7) != null;
+    boolean isUnsent = found.group("unsent") != null;
+    String age = found.group(isUnsent ? "unsent" : "sent");
     return Optional.of(
         new AttemptHistory(
-            count(found, 1), count(found, 2), count(found, 3), count(found, 4), isolated, sent));
+            count(found, "attempts"),
+            count(found, "unfinished"),
+            count(found, "consecutive"),
+            count(found, "crashes"),
+            found.group("isolated") != null,
+            new SentRequests(!isUnsent, age == null ? 0 : Long.parseLong(age))));
   }
 
-  private static int count(Matcher found, int group) {
+  private static int count(Matcher found, String group) {
     return found.group(group) == null ? 0 : Integer.parseInt(found.group(group));
   }
 
@@ -83,8 +87,11 @@ record AttemptHistory(
         unfinished == 0
             ? ""
             : " unfinished=" + unfinished + " consecutive=" + consecutive + " crashes=" + crashes;
+    String since =
+        sent.isPossible() && sent.ageSeconds() > 0 ? " [sent=" + sent.ageSeconds() + "]" : "";
+    String unsent = sent.isPossible() ? "" : " unsent=" + sent.ageSeconds();
     String suffix =
-        " [attempts=" + attempts + counts + sent.text() + (isolated ? " isolated]" : "]");
+        since + " [attempts=" + attempts + counts + unsent + (isolated ? " isolated]" : "]");
     return Delivery.storable(reasonIn(reason), suffix);
   }
 

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 
 /** Runs one attempt of a task, and decides what becomes of the task. */
 record Delivery<T>(
@@ -150,7 +149,7 @@ record Delivery<T>(
 
   private Optional<Settlement> threw(HeldTask held, Throwable failure, KeyedRequests requests) {
     if (failure instanceof TaskPostponedException later) {
-      return Optional.of(postponed(held, later.delay(), () -> !requests.sealIfUnused()));
+      return Optional.of(postponed(held, later.delay(), true));
     }
     if (failure instanceof TakenOverException) {
       return lost(held);
@@ -209,16 +208,16 @@ record Delivery<T>(
         ? dead(
             held.task().lease(),
             "a shutdown interrupted the only attempt, which may have taken effect")
-        : postponed(held, delay, () -> true);
+        : postponed(held, delay, false);
   }
 
-  private Settlement postponed(HeldTask held, Duration delay, BooleanSupplier mayHaveSent) {
+  private Settlement postponed(HeldTask held, Duration delay, boolean isAsked) {
     TaskLease lease = held.task().lease();
     runtime.observer().happened(new TaskEvent.Postponed(queue, lease.id(), nanos(held)));
-    if (outdatesNote(held, mayHaveSent)) {
-      // The next claim has the same number, and must not take its requests for the first ones.
+    Optional<String> reason = noteOfPostponement(held, isAsked);
+    if (reason.isPresent()) {
       recordSent(held, true);
-      if (!tryAnnotate(held, held.history.note(SurveyedTask.POSTPONED))) {
+      if (!tryAnnotate(held, held.history.note(reason.get()))) {
         AttemptHistory counted = held.history.returned(held.task().attempt());
         return new Settlement.Retry(lease, delay, counted.note("postponed"));
       }
@@ -227,18 +226,28 @@ record Delivery<T>(
   }
 
   /**
-   * Returns whether a postponed attempt has sent what its task's note denies. In a first attempt,
-   * only keys count, so that a task can poll for days before it pays.
+   * Returns the new note, if a postponed attempt may have sent what the present one denies. The
+   * next claim has the same number, and must not take its requests for the first ones. In a first
+   * attempt, only keys count, so that a task can poll for days before it pays.
+   *
+   * @param isAsked whether the handler has asked for the postponement, and has thus returned
    */
-  private static boolean outdatesNote(HeldTask held, BooleanSupplier mayHaveSent) {
+  private Optional<String> noteOfPostponement(HeldTask held, boolean isAsked) {
     KeyedRequests requests = held.requests;
     TaskRun run = held.run;
-    if (requests == null || run == null) {
-      return false;
+    if (requests == null || run == null || (isAsked && requests.sealIfUnused())) {
+      return Optional.empty();
     }
-    return held.task().attempt() == 1
-        ? requests.anyMayHaveArrived() || !requests.keys().named().isEmpty()
-        : run.followsUnusedAttempts() && mayHaveSent.getAsBoolean();
+    if (held.task().attempt() > 1) {
+      return Optional.of(SurveyedTask.POSTPONED).filter(any -> run.isOnRecordAsUnsent());
+    }
+    if (requests.anyMayHaveArrived() || !requests.keys().named().isEmpty()) {
+      return Optional.of(SurveyedTask.POSTPONED);
+    }
+    boolean maySendUnseen = requests.keys().hasRunKey() || (!isAsked && execution.takesKeys());
+    return maySendUnseen && run.isOnRecordAsUnsent()
+        ? Optional.of(TaskRun.POSTPONED_UNSEEN)
+        : Optional.empty();
   }
 
   private boolean tryAnnotate(HeldTask held, String note) {

@@ -24,9 +24,4 @@ record SentRequests(boolean isPossible, long ageSeconds) {
   SentRequests afterUnrecorded() {
     return new SentRequests(true, ageSeconds);
   }
-
-  /** Returns the part of a {@linkplain AttemptHistory history's} text. */
-  String text() {
-    return equals(UNKNOWN) ? "" : (isPossible ? " sent=" : " unsent=") + ageSeconds;
-  }
 }

@@ -46,7 +46,9 @@ public record Task(
   public String uniqueKey() {
     TakenKeys keys = TakenKeys.of(this);
     keys.takeRunKey();
-    return keys.runId().map(run -> TaskRun.uniqueKey(queue, id, run)).orElse(queue + ":" + id);
+    return keys.runId()
+        .map(run -> TaskRun.uniqueKey(queue, id, run))
+        .orElseGet(this::idempotencyKey);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.idempotency.ResultCodec;
 import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.StoredTask;
+import dev.synod.patterns.queue.SurveyedTask;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
 import dev.synod.patterns.store.StoreException;
@@ -25,6 +26,13 @@ final class TaskRun implements Run {
    * note.
    */
   private static final String MARKS = "synod/key-marks";
+
+  /**
+   * The note after a first attempt that may have sent a request unseen, and was postponed. No later
+   * attempt can then record that nothing was sent. The next attempt still counts as the first,
+   * because released handlers take their key and then poll for longer than its lifetime.
+   */
+  static final String POSTPONED_UNSEEN = SurveyedTask.POSTPONED + " may have been sent";
 
   private final TaskRuntime runtime;
   private final String queue;
@@ -53,7 +61,13 @@ final class TaskRun implements Run {
 
   @Override
   public EarlierAttempts earlierAttempts() {
-    return sentEarlier().isPossible() ? EarlierAttempts.POSSIBLE : EarlierAttempts.NONE;
+    return sentEarlier().isPossible() && !followsUnseenAttempt()
+        ? EarlierAttempts.POSSIBLE
+        : EarlierAttempts.NONE;
+  }
+
+  private boolean followsUnseenAttempt() {
+    return held.task().attempt() == 1 && note().startsWith(POSTPONED_UNSEEN);
   }
 
   /** An operator's retry and a postponement reset the count of attempts, but leave a note. */
@@ -66,9 +80,13 @@ final class TaskRun implements Run {
             .orElse(SentRequests.UNKNOWN);
   }
 
-  /** Returns whether this is a retry whose task is on record as having sent nothing. */
-  boolean followsUnusedAttempts() {
-    return held.task().attempt() > 1 && !sentBeforeRetry.isPossible();
+  /** Returns whether the task's note says that nothing was sent. An unreadable note is kept. */
+  boolean isOnRecordAsUnsent() {
+    try {
+      return !sentEarlier().isPossible();
+    } catch (StoreException unreadable) {
+      return false;
+    }
   }
 
   /** Returns what all attempts may have sent, including this one, which has ended. */
@@ -120,10 +138,15 @@ final class TaskRun implements Run {
   }
 
   @Override
+  public boolean isNamedKey(String key) {
+    return namedKeys(queue, held.task().lease().id(), id()).contains(key);
+  }
+
+  @Override
   public boolean isOwnKey(String key) {
     String task = held.task().lease().id();
-    return namedKeys(queue, task, id()).contains(key)
-        || id().map(run -> uniqueKey(queue, task, run)).filter(key::equals).isPresent();
+    return isNamedKey(key)
+        || id().filter(run -> uniqueKey(queue, task, run).equals(key)).isPresent();
   }
 
   static NamedKeys namedKeys(String queue, String id, Optional<String> run) {

@@ -37,9 +37,14 @@ public interface Run {
     return false;
   }
 
+  /** Returns whether a key is one that this run gives out by name. */
+  default boolean isNamedKey(String key) {
+    return false;
+  }
+
   /** Returns whether a key is a named key of this run, or the key of a whole run with an ID. */
   default boolean isOwnKey(String key) {
-    return false;
+    return isNamedKey(key);
   }
 
   /** Returns whether an earlier run may have sent a key, as the action before a compensation. */

@@ -90,6 +90,18 @@ public final class TakenKeys {
     }
   }
 
+  /** Records the application's statement that the request with a key was declined. */
+  public void decline(UUID key) {
+    lock.lock();
+    try {
+      if (attempt != null) {
+        attempt.results().decline(key.toString());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Records that the application has asked for the key of the whole task, step or action. */
   public void takeRunKey() {
     lock.lock();

@@ -120,7 +120,7 @@ class RequestRecordFuzzTest {
                     throw new AssertionError("ran");
                   }))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessage("record '%s' has version 7, expected 1 to 4", storeKey);
+          .hasMessage("record '%s' has version 7, expected 1 to 5", storeKey);
       Reconciliation.Page page = idempotency.reconciliation().list("", 10);
       assertThat(page.unreadable()).containsExactly(storeKey);
       assertThat(page.cases()).hasSize(1);

@@ -6,11 +6,18 @@ import dev.synod.patterns.conformance.MortalStore;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.saga.EarlierRequests.Extent;
 import dev.synod.patterns.saga.Shop.Order;
+import dev.synod.patterns.work.RequestResults;
+import dev.synod.patterns.work.RequestResults.Request;
 import dev.synod.patterns.work.RequestResults.Result;
 import dev.synod.patterns.work.StrictMode;
+import dev.synod.patterns.work.UnitOfWork;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,7 +36,9 @@ class UnsettledEffectTest {
   @CsvSource({
     "true, nothing, Parked",
     "true, named key, Parked",
-    "true, step key, Compensated",
+    "true, step key, Parked",
+    "true, decline, Compensated",
+    "false, named key, Parked",
     "false, nothing, Compensated"
   })
   void aRefusalAfterACrashNeedsAParticipantsAnswer(boolean isStrict, String used, String outcome) {
@@ -43,6 +52,9 @@ class UnsettledEffectTest {
                     mortal.die();
                     return order;
                   }
+                  if (used.equals("decline")) {
+                    throw key.declined("charge", "no funds");
+                  }
                   Object sent = used.equals("named key") ? key.keyFor("charge") : used;
                   throw new StepRefusedException("no " + (used.equals("step key") ? key : sent));
                 });
@@ -55,8 +67,35 @@ class UnsettledEffectTest {
         assertThat(shop.patient(shop.memory, saga).await("17", Duration.ofMinutes(1)).get())
             .asString()
             .startsWith(outcome);
+        assertThat(shop.host.reports().toString().contains("has left no record"))
+            .isEqualTo(!isStrict && used.equals("nothing"));
       });
     }
+  }
+
+  @Test
+  void aStepGuardAnswersForAnAttemptThatHasLeftNoRecord() throws Exception {
+    UnitOfWork unit =
+        UnitOfWork.NONE.attemptOf(
+            new StepRun(
+                new StepKey("checkout", "17", "pay"),
+                Progress.sample("pay!", Progress.Phase.FORWARD),
+                true,
+                Optional::empty));
+    RequestResults results = unit.requests().orElseThrow().results();
+    EarlierRequests crashed = EarlierRequests.NOTHING.atLeast(Extent.UNRECORDED);
+    assertThat(crashed.leavesCrashUnresolved(results)).isTrue();
+
+    Scope entered = unit.enter();
+    try (entered;
+        Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
+        Statement statement = connection.createStatement()) {
+      statement.execute(StepGuard.DDL);
+      connection.setAutoCommit(false);
+      StepGuard.begins(connection, "checkout/17/pay");
+    }
+
+    assertThat(crashed.leavesCrashUnresolved(results)).isFalse();
   }
 
   @ParameterizedTest
@@ -106,10 +145,15 @@ class UnsettledEffectTest {
   void anyKeyIsStoredAndTooManyAreMarkedAsMissing() {
     var unusual =
         new EarlierRequests(
-            Extent.RECORDED, Map.of("a b:+?é", Result.SUCCEEDED, "", Result.UNANSWERED));
-    Map<String, Result> many = new TreeMap<>();
+            Extent.RECORDED,
+            Map.of(
+                new Request("a b:+?@é", "@ :"),
+                Result.SUCCEEDED,
+                Request.unseen(""),
+                Result.UNANSWERED));
+    Map<Request, Result> many = new TreeMap<>();
     for (int key = 0; key < 50; key++) {
-      many.put(new UUID(0, key).toString(), Result.SUCCEEDED);
+      many.put(Request.unseen(new UUID(0, key).toString()), Result.SUCCEEDED);
     }
     String text = new StoredRequests("0f", 1, 0, new EarlierRequests(Extent.RECORDED, many)).text();
 

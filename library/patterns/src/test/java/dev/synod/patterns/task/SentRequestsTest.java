@@ -32,6 +32,9 @@ class SentRequestsTest {
     "key postpone; fail, POSSIBLE",
     "fail; key postpone, POSSIBLE",
     "fail; key postpone; fail, POSSIBLE",
+    "whole postpone; whole postpone, NONE",
+    "whole postpone; fail, POSSIBLE",
+    "key postpone; whole postpone, POSSIBLE",
     "fail; hang, POSSIBLE"
   })
   void onlyAttemptsThatEndWithoutAKeyHaveSentNothing(String script, EarlierAttempts expected) {
@@ -46,6 +49,9 @@ class SentRequestsTest {
           }
           if (attempt.startsWith("key")) {
             task.keyFor("charge");
+          }
+          if (attempt.startsWith("whole")) {
+            task.uniqueKey();
           }
           if (attempt.equals("hang")) {
             world.hang(Duration.ofMinutes(5));
@@ -87,6 +93,7 @@ class SentRequestsTest {
     "'down [attempts=2 unsent=60]', 3, false, 60",
     "'down [attempts=2 unsent=60]', 4, true, 60",
     "'down [attempts=2 unsent=60] [attempts=2]', 3, true, 0",
+    "'down [sent=60] [attempts=2 unfinished=1 consecutive=1 crashes=0]', 3, true, 60",
     "'retry by ann; earlier: down [attempts=0 unsent=60]', 1, false, 60",
     "'retry by ann; earlier: down [attempts=0 unsent=60]', 2, true, 60",
     "'retry by ann; earlier: down [attempts=2 unsent=60]', 1, true, 60",

@@ -9,6 +9,7 @@ import dev.synod.patterns.call.HttpCalls;
 import dev.synod.patterns.call.UnavailableException;
 import dev.synod.patterns.idempotency.http.IdempotentHttp;
 import dev.synod.patterns.work.KeyedRequests;
+import dev.synod.patterns.work.RequestResults.Request;
 import dev.synod.spring.call.Dependency.Target;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -72,7 +73,7 @@ record PolicyInterceptor(
       if (!response.getStatusCode().isError()) {
         key.ifPresent(added -> added.onSuccess().run());
       }
-      response.reportReading(request.getHeaders().getFirst(IdempotentHttp.KEY));
+      response.reportReading(service, request.getHeaders().getFirst(IdempotentHttp.KEY));
       return response;
     } catch (IOException
         | UncheckedIOException
@@ -189,9 +190,10 @@ record PolicyInterceptor(
     }
 
     /** Tells the run when the body is read, in which a provider can report a decline. */
-    void reportReading(@Nullable String key) {
+    void reportReading(String service, @Nullable String key) {
       if (key != null && status.is2xxSuccessful()) {
-        KeyedRequests.sending(key).ifPresent(run -> onReading = run.results().awaitReading(key));
+        KeyedRequests.sending(key)
+            .ifPresent(run -> onReading = run.results().awaitReading(new Request(key, service)));
       }
     }
 

@@ -14,7 +14,7 @@ const CHART = { width: 180, height: 26, gapMillis: 120000 };
 
 const millis = value => time(value / 1000);
 // A note ends with the worker's own record of the attempts.
-const plain = note => note.replace(/ \[attempts=\d+[\w =]*]$/, '');
+const plain = note => note.replace(/( \[sent=\d+])? \[attempts=\d+[\w =]*]$/, '');
 const bounded = found => (found.isComplete ? '' : 'at least ') + count(found.count);
 const total = (queues, part) => ({ count: queues.reduce((sum, each) => sum + each[part].count, 0),
   isComplete: queues.every(each => each[part].isComplete) });

@@ -22,6 +22,7 @@ import dev.synod.patterns.saga.Saga;
 import dev.synod.patterns.saga.SagaOutcome;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.saga.StepAction;
+import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.patterns.task.TaskHandler;
 import dev.synod.patterns.task.TaskOperator;
 import dev.synod.patterns.task.Tasks;
@@ -259,6 +260,60 @@ class NamedKeysTest {
 
     assertThat(shop.retryAsOperator(sagas)).isInstanceOf(SagaOutcome.Completed.class);
     assertThat(shop.provider.ledger()).hasSize(kind.equals("branch") ? 2 : 1);
+  }
+
+  @Test
+  void aReleasedRequestStaysInDoubtOutsideStrictModeAndAnUnresolvedOneNamesItsKey()
+      throws Exception {
+    leaveStrictMode();
+    var releasing =
+        new Idempotency(
+            Leases.over(shop.store),
+            IdempotencyOptions.DEFAULT,
+            failure ->
+                isBroken.get()
+                    ? FailureClassifier.Meaning.RETRYABLE
+                    : FailureClassifier.Meaning.UNKNOWN);
+    Callable<String> action =
+        () -> {
+          charge(ActionContext.current().keyFor("charge"));
+          throw new IOException("a later statement fails");
+        };
+    releasing.run(new IdempotencyScope("", "pay"), new IdempotencyKey("17"), "", action);
+    isBroken.set(false);
+    shop.provider.next(UNAUTHORIZED);
+
+    releasing.run(new IdempotencyScope("", "pay"), new IdempotencyKey("17"), "", action);
+
+    assertThat(releasing.reconciliation().list("", 9).cases().getFirst().reason())
+        .startsWith("idempotency keys " + shop.provider.sent("Idempotency-Key").getFirst())
+        .contains("status 401 does not show");
+  }
+
+  @Test
+  void aCompensationChecksTheLifetimeOfItsActionsKeyOutsideStrictMode() throws Exception {
+    leaveStrictMode();
+    BankClient bank = BankClient.of(shop.provider, "bank.key-lifetime=1d");
+    StepAction<Order> pay =
+        (order, key) -> {
+          bank.post("/charges", key.keyFor("charge"), "5").toBodilessEntity();
+          return order;
+        };
+    Sagas<Order> sagas =
+        shop.sagas(
+            Saga.of("checkout", Order.class)
+                .step("charge", pay, pay::run)
+                .sleep("wait", WEEKEND)
+                .pivot(
+                    "ship",
+                    (order, key) -> {
+                      throw new StepRefusedException("no address");
+                    }));
+    shop.start(sagas);
+    shop.time.advance(WEEKEND.plusDays(1));
+
+    assertThat(sagas.find("17")).asString().contains("may have expired");
+    assertThat(shop.provider.ledger()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import static dev.synod.spring.call.PaymentProvider.Behavior.RATE_LIMITED;
 import static dev.synod.spring.call.PaymentProvider.Behavior.UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.call.KeyedAttempt;
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.idempotency.IdempotencyKey;
 import dev.synod.patterns.saga.Saga;
@@ -21,17 +22,22 @@ import dev.synod.spring.call.PaymentProvider.Dialect;
 import dev.synod.testing.Essential;
 import dev.synod.testing.Large;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
@@ -46,10 +52,13 @@ class PivotRefusalTest {
   private final Shop shop = new Shop(Dialect.IETF_DRAFT, "bank.max-attempts=1");
   private final List<String> released = new CopyOnWriteArrayList<>();
 
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
   PivotRefusalTest() throws IOException {}
 
   @AfterEach
   void close() {
+    ended.complete(true);
     shop.close();
   }
 
@@ -64,7 +73,10 @@ class PivotRefusalTest {
                   for (String event : Objects.requireNonNullElse(attempts.poll(), "-").split(" ")) {
                     try {
                       happen(event, key);
-                    } catch (CallFailedException | RestClientException | DeclinedException seen) {
+                    } catch (CallFailedException
+                        | RestClientException
+                        | DeclinedException
+                        | UncheckedIOException seen) {
                       // The end of the attempt follows.
                     }
                   }
@@ -90,19 +102,49 @@ class PivotRefusalTest {
       case "402" -> charge(DECLINED, key).toBodilessEntity();
       case "thread" -> Shop.inOtherThread(() -> happen("paid", key));
       case "voucher" -> shop.bank.post("/vouchers", key.keyFor("voucher"), "5").body(String.class);
+      case "stated" -> assertThat(key.declined("charge", "refused")).hasMessage("refused");
+      case "running" -> beginWithoutEnd(key);
+      case "unreachable" ->
+          keyed("bank", key.keyFor("charge"), same -> fail(new ConnectException()));
+      case "backup" ->
+          keyed("outer", key.keyFor("charge"), same -> ResponseEntity.status(402).build());
+      case "wrapped" ->
+          keyed("outer", key.keyFor("charge"), same -> charge(DECLINED, key).body(String.class));
+      case "value" -> keyed("bank", key.keyFor("charge"), same -> "paid or declined");
       case "derived" -> shop.bank.charge("5");
+      case "derived-read" -> readWithDerivedKey();
+      case "derived-wrapped" -> keyed("outer", new UUID(0, 0), same -> readWithDerivedKey());
+      case "derived-value" -> keyed("bank", new UUID(0, 0), same -> "paid or declined");
       case "unseen" -> key.keyFor("charge");
       case "sdk" ->
-          shop.bank
-              .policies()
-              .to("bank")
-              .keyed(
-                  new IdempotencyKey(key.keyFor("charge").toString()),
-                  same -> {
-                    throw new DeclinedException();
-                  });
+          keyed(
+              "bank",
+              key.keyFor("charge"),
+              same -> {
+                throw new DeclinedException();
+              });
       default -> assertThat(event).isEqualTo("-");
     }
+  }
+
+  private static Object fail(IOException failure) {
+    throw new UncheckedIOException(failure);
+  }
+
+  private void keyed(String service, UUID key, KeyedAttempt<Object, RuntimeException> attempt) {
+    shop.bank.policies().to(service).keyed(new IdempotencyKey(key.toString()), attempt);
+  }
+
+  private void beginWithoutEnd(StepKey key) {
+    var begun = new CompletableFuture<Boolean>();
+    UUID voucher = key.keyFor("voucher");
+    Thread.startVirtualThread(
+        () -> keyed("bank", voucher, same -> begun.complete(true) && ended.join()));
+    begun.join();
+  }
+
+  private Object readWithDerivedKey() {
+    return shop.bank.intercepted().post().uri("/charges").body("5").retrieve().body(String.class);
   }
 
   private RestClient.ResponseSpec charge(Behavior behavior, StepKey key) {
@@ -119,7 +161,17 @@ class PivotRefusalTest {
     "paid; 503, has succeeded",
     "thread; -, has succeeded",
     "derived; -, has succeeded",
+    "derived, has succeeded",
+    "derived-read; derived-read, has succeeded",
+    "read, has succeeded",
+    "value, has succeeded",
+    "paid; stated, has succeeded",
     "voucher 402, has succeeded",
+    "402 voucher stated, has succeeded",
+    "lost stated, may have taken effect",
+    "lost backup, to 'bank' with the key",
+    "running 402, may have taken effect",
+    "unreachable; -, may have taken effect",
     "voucher lost, and 1 more may have",
     "lost, may have taken effect",
     "lost; -, may have taken effect",
@@ -134,8 +186,15 @@ class PivotRefusalTest {
     "402; -, ",
     "unseen, ",
     "unseen; 402, ",
-    "read, ",
-    "lost; read, ",
+    "read stated, ",
+    "lost; read stated, ",
+    "read; read stated, ",
+    "value stated, ",
+    "unseen; stated, ",
+    "503; wrapped, ",
+    "derived-read, ",
+    "derived-wrapped, ",
+    "derived-value; derived-value, ",
     "sdk, ",
     "503; sdk, "
   })

@@ -111,7 +111,7 @@ class RecipesTest {
       return order;
     } catch (HttpClientErrorException error) {
       if (error.getStatusCode().value() == 402) {
-        throw new StepRefusedException("the card was declined");
+        throw key.declined("charge", "the card was declined");
       }
       throw error;
     }
@@ -153,8 +153,11 @@ class RecipesTest {
     String charge;
     try {
       charge = checkout.charge() != null ? checkout.charge() : pay(checkout, key).charge();
-    } catch (HttpClientErrorException declined) {
-      return;
+    } catch (HttpClientErrorException error) {
+      if (error.getStatusCode().value() == 402) {
+        return; // The card was declined, so there is nothing to refund.
+      }
+      throw error;
     }
     post("/refunds", key.compensationKeyFor("refund"), charge);
   }

@@ -3,7 +3,9 @@ package dev.synod.replicas;
 import static dev.synod.replicas.ReplicationLog.row;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +32,16 @@ record PostgresLog(long pageBytes, long segmentBytes) implements ReplicationLog 
   private static final String AFTER_READ =
       "commit; select pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn(),"
           + " pg_is_in_recovery()::int";
+
+  /**
+   * A commit flushes the log if its transaction has an ID and has written a record. The message is
+   * rolled back, so that no logical decoder receives it.
+   */
+  private static final String FLUSH =
+      """
+      begin read write; set local synchronous_commit = local; savepoint flush;
+      select pg_logical_emit_message(true, 'synod', ''); rollback to flush; commit\
+      """;
 
   private static final int PAGE_HEADER_BYTES = 24;
   private static final int SEGMENT_HEADER_BYTES = 40;
@@ -95,6 +107,47 @@ record PostgresLog(long pageBytes, long segmentBytes) implements ReplicationLog 
     return positionIn(row(primary, OF_PRIMARY.replace("insert", "flush")));
   }
 
+  /** PostgreSQL sends only flushed records, and a token can lie behind those of an open write. */
+  @Override
+  public boolean send(Connection primary, Position wanted) throws SQLException {
+    if (sentByPrimary(primary).includes(wanted)) {
+      return true;
+    }
+    if (!ofPrimary(primary).includes(wanted)) {
+      return false;
+    }
+    try (Statement statement = primary.createStatement()) {
+      try {
+        statement.execute(FLUSH);
+      } catch (SQLException failure) {
+        statement.execute("rollback");
+        throw failure;
+      }
+    }
+    return true;
+  }
+
+  /** {@code getSchema} returns only the first schema of the search path. */
+  @Override
+  public ConnectionSettings.Reset schemaOf(Connection connection) throws SQLException {
+    String path = row(connection, "select current_setting('search_path')").getFirst();
+    return other -> {
+      try (PreparedStatement reset =
+          other.prepareStatement("select set_config('search_path', ?, false)")) {
+        reset.setString(1, path);
+        reset.execute();
+      }
+    };
+  }
+
+  /** HikariCP leaves its schema and its initial SQL uncommitted if auto-commit is off. */
+  @Override
+  public void keepSetUp(Connection borrowed) throws SQLException {
+    if (!borrowed.getAutoCommit()) {
+      borrowed.commit();
+    }
+  }
+
   private Position positionIn(List<String> row) {
     return Position.of(
         Long.toHexString(Long.parseLong(row.get(1), 0, 8, 16)), 0, endOfRecord(lsn(row.get(0))));
@@ -116,6 +169,14 @@ record PostgresLog(long pageBytes, long segmentBytes) implements ReplicationLog 
         row.get(2).isEmpty()
             ? Optional.empty()
             : Optional.of(Position.of(row.get(2), 0, lsn(row.get(1)))));
+  }
+
+  /** A tenant's role cannot see the timeline, which was checked before the transaction. */
+  @Override
+  public Optional<Position> ofOpenRead(Connection replica, Position applied) throws SQLException {
+    return row(replica, "select pg_last_wal_replay_lsn() where pg_is_in_recovery()").stream()
+        .findFirst()
+        .map(replayed -> Position.of(applied.rangesBySource().firstKey(), 0, lsn(replayed)));
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.synod.replicas;
 
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import javax.sql.DataSource;
@@ -14,6 +16,8 @@ import javax.sql.DataSource;
  * @param database a short identifier that the replicas share
  * @param autoCommit the mode in which the pool hands out connections
  * @param isolation the level with which the pool hands out connections
+ * @param originals the other settings with which the pool hands out connections
+ * @param metadata by the name of its getter, what a connection tells without choosing a server
  */
 record Primary(
     DataSource pool,
@@ -21,11 +25,19 @@ record Primary(
     ReplicationLog log,
     String database,
     boolean autoCommit,
-    int isolation) {
+    int isolation,
+    ConnectionSettings.Originals originals,
+    Map<String, String> metadata) {
 
-  static Primary connect(DataSource pool, DataSource monitorPool) throws SQLException {
-    Primary primary = inspect(pool, monitorPool);
-    if (!primary.serverOf(true).equals(primary.serverOf(false))) {
+  /**
+   * Checks the server.
+   *
+   * @param inspected the primary's pool, or a copy of it
+   */
+  static Primary connect(DataSource pool, DataSource monitorPool, DataSource inspected)
+      throws SQLException {
+    Primary primary = inspect(pool, monitorPool, inspected);
+    if (!primary.serverOf(inspected, true).equals(primary.serverOf(inspected, false))) {
       throw new ReplicaSetupException(
           "The primary's data source sends read-only transactions to another server. Remove that"
               + " routing, such as a read-only data source.");
@@ -33,8 +45,9 @@ record Primary(
     return primary;
   }
 
-  private String serverOf(boolean isReadOnly) throws SQLException {
-    try (Connection connection = pool.getConnection()) {
+  private String serverOf(DataSource inspected, boolean isReadOnly) throws SQLException {
+    try (Connection connection = inspected.getConnection()) {
+      log.keepSetUp(connection);
       connection.setReadOnly(isReadOnly);
       connection.setAutoCommit(false);
       String server = log.ofReplica(connection).server();
@@ -45,8 +58,9 @@ record Primary(
     }
   }
 
-  private static Primary inspect(DataSource pool, DataSource monitorPool) throws SQLException {
-    try (Connection connection = pool.getConnection()) {
+  private static Primary inspect(DataSource pool, DataSource monitorPool, DataSource inspected)
+      throws SQLException {
+    try (Connection connection = inspected.getConnection()) {
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
       ReplicationLog log = ReplicationLog.of(connection);
@@ -62,7 +76,9 @@ record Primary(
           log,
           identify(log, connection),
           autoCommit,
-          connection.getTransactionIsolation());
+          connection.getTransactionIsolation(),
+          ConnectionSettings.originalsOf(connection, log),
+          RoutedMetadata.constantsOf(connection));
     }
   }
 
@@ -83,9 +99,39 @@ record Primary(
     }
   }
 
+  /** Returns a connection outside a transaction. */
+  Connection borrow() throws SQLException {
+    Connection connection = pool.getConnection();
+    try {
+      log.keepSetUp(connection);
+      return connection;
+    } catch (SQLException | RuntimeException failure) {
+      try (connection) {
+        throw failure;
+      }
+    }
+  }
+
+  /** Makes the primary send its log up to a position, and returns whether it does. */
+  boolean trySend(Position wanted) {
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(true);
+      boolean isSent = log.send(connection, wanted);
+      connection.setAutoCommit(autoCommit);
+      return isSent;
+    } catch (SQLException failure) {
+      System.getLogger(ReadReplicas.class.getName())
+          .log(
+              Level.WARNING,
+              "A read cannot wait for a replica, because the primary has not flushed its log: {0}",
+              failure.getMessage());
+      return false;
+    }
+  }
+
   /** Returns the current position; empty if the primary does not respond. */
   Optional<Position> tryPosition() {
-    try (Connection connection = pool.getConnection()) {
+    try (Connection connection = borrow()) {
       return tryPosition(connection);
     } catch (SQLException failure) {
       return Optional.empty();

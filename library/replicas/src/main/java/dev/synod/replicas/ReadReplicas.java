@@ -1,5 +1,6 @@
 package dev.synod.replicas;
 
+import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.host.JvmHost;
 import java.lang.System.Logger.Level;
@@ -10,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +25,25 @@ public final class ReadReplicas implements AutoCloseable {
 
   private static final System.Logger LOG = System.getLogger(ReadReplicas.class.getName());
 
-  private final ReadRouter router;
+  /** Null if all reads use the primary. */
+  private final @Nullable ReadRouter router;
+
+  private final Sessions sessions;
   private final DataSource dataSource;
+  private final List<String> names;
   private final List<Replica> replicas = new ArrayList<>();
   private final List<ReplicaMonitor> monitors = new ArrayList<>();
 
+  private ReadReplicas(DataSource primary, List<String> names) {
+    this.router = null;
+    this.sessions = new Sessions("");
+    this.dataSource = primary;
+    this.names = List.copyOf(names);
+  }
+
   private ReadReplicas(Builder settings, Host host) throws SQLException {
-    Primary primary = Primary.connect(settings.primary, settings.monitorPool);
+    Primary primary = Primary.connect(settings.primary, settings.monitorPool, settings.inspected);
+    names = List.copyOf(settings.replicas.keySet());
     settings.replicas.forEach((name, pool) -> {
       Replica replica = new Replica(name, pool, primary.log(), host);
       replicas.add(replica);
@@ -37,6 +52,7 @@ public final class ReadReplicas implements AutoCloseable {
     });
     monitors.forEach(ReplicaMonitor::probe);
     router = new ReadRouter(primary, replicas, settings.consistency, settings.maxWait, host);
+    sessions = router.sessions();
     dataSource = new RoutingDataSource(router);
     monitors.forEach(monitor -> host.startWatch("synod-replica-monitor", monitor::run));
     LOG.log(
@@ -62,6 +78,15 @@ public final class ReadReplicas implements AutoCloseable {
   }
 
   /**
+   * Returns an instance whose replicas are never available. It does not see the writes, so each
+   * session gives its client a token that other instances serve from the primary.
+   */
+  @Internal
+  public static ReadReplicas unused(DataSource primary, List<String> names) {
+    return new ReadReplicas(primary, names);
+  }
+
+  /**
    * Returns the data source for all of the application's work. A connection chooses its server at
    * its first statement. It can use a replica if it is read-only, has auto-commit disabled, and was
    * obtained in a {@linkplain ReadSession#enter session}. Give Synod's stores the primary's pool.
@@ -79,22 +104,37 @@ public final class ReadReplicas implements AutoCloseable {
    *     the headers can be sent at any time. It must not throw an exception.
    */
   public ReadSession session(@Nullable String token, Consumer<String> listener) {
-    return new ReadSession(router, Token.parse(token, router.primary().database()), listener);
+    if (router == null) {
+      boolean isUnknown = Token.UNKNOWN.write(sessions.database()).equals(token);
+      return new ReadSession(
+          sessions, Token.UNKNOWN, isUnknown ? Token.UNKNOWN : Token.NONE, listener);
+    }
+    Token parsed = Token.parse(token, sessions.database());
+    return new ReadSession(sessions, parsed, parsed, listener);
   }
 
   /** Returns how many read-only transactions have taken a route. */
   public long reads(ReadRoute route) {
-    return router.reads(route).sum();
+    return router == null ? 0 : router.reads(route).sum();
   }
 
   /** Returns the names of the replicas. */
   public List<String> names() {
-    return replicas.stream().map(Replica::name).toList();
+    return names;
   }
 
   /** Returns whether a replica responds, follows the primary, and is within the maximum lag. */
   public boolean isAvailable(String name) {
     return replicas.stream().anyMatch(each -> each.name().equals(name) && each.isAvailable());
+  }
+
+  /** Returns the reasons, as logged, for which reads use the primary instead of a replica. */
+  @Internal
+  public List<String> warnings() {
+    return Stream.concat(
+            Optional.ofNullable(router).flatMap(ReadRouter::lateMarkWarning).stream(),
+            replicas.stream().flatMap(each -> each.warning().stream()))
+        .toList();
   }
 
   /** Stops the monitoring threads. The pools stay open. */
@@ -112,6 +152,7 @@ public final class ReadReplicas implements AutoCloseable {
     private final DataSource primary;
     private final Map<String, DataSource> replicas = new LinkedHashMap<>();
     private DataSource monitorPool;
+    private DataSource inspected;
     private ReadConsistency consistency = ReadConsistency.READ_YOUR_WRITES;
     private Duration maxWait = Duration.ofMillis(200);
     private Duration maxLag = Duration.ofSeconds(10);
@@ -119,14 +160,16 @@ public final class ReadReplicas implements AutoCloseable {
     private Builder(DataSource primary) {
       this.primary = primary;
       this.monitorPool = primary;
+      this.inspected = primary;
     }
 
     /**
      * Adds a replica.
      *
      * @param name identifies the replica in logs and metrics
-     * @param pool has the settings of the primary's pool, but is best read-only, and has a
-     *     connection timeout of about one second, for which a read can wait when the replica dies
+     * @param pool has the settings and the wrappers of the primary's pool, but is best read-only,
+     *     and has a connection timeout of about one second, for which a read can wait when the
+     *     replica dies
      */
     public Builder replica(String name, DataSource pool) {
       if (replicas.putIfAbsent(name, Objects.requireNonNull(pool, "pool")) != null) {
@@ -143,6 +186,16 @@ public final class ReadReplicas implements AutoCloseable {
     public Builder monitorThrough(DataSource pool) {
       monitorPool = Objects.requireNonNull(pool, "pool");
       return this;
+    }
+
+    /**
+     * Measures the lag through an unused copy of the primary's pool, and reads the settings of a
+     * new connection there. The application may have changed those of the pool's own connections.
+     */
+    @Internal
+    public Builder monitorThroughCopy(DataSource copy) {
+      inspected = copy;
+      return monitorThrough(copy);
     }
 
     /** Sets the guarantee. The default is read-your-writes. */

@@ -1,6 +1,6 @@
 package dev.synod.replicas;
 
-/** Where a read-only transaction has run, and why. */
+/** Where a read-only transaction, or work without a transaction, has run, and why. */
 public enum ReadRoute {
   /** On a replica that had reached the client's token. */
   CAUGHT_UP(true),
@@ -17,7 +17,9 @@ public enum ReadRoute {
   /** On the primary, because every replica was down or exceeded the maximum lag. */
   REPLICAS_UNAVAILABLE(false),
 
-  /** On the primary, after a lock, a replayed response, an open write or an invalid token. */
+  /**
+   * On the primary, after a result from one of Synod's stores, an open write or an invalid token.
+   */
   UNKNOWN_POSITION(false),
 
   /** On the primary, for a task, a saga step, an idempotent action or work outside a session. */
@@ -27,7 +29,10 @@ public enum ReadRoute {
   MARKED_LATE(false),
 
   /** On the primary, because a PostgreSQL standby cannot run serializable transactions. */
-  SERIALIZABLE(false);
+  SERIALIZABLE(false),
+
+  /** On the primary, because a request has used the connection without any transaction. */
+  NO_TRANSACTION(false);
 
   private final boolean isOnReplica;
 

@@ -13,9 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,9 +32,9 @@ final class ReadRouter {
   private final Duration maxWait;
   private final Host host;
   private final Map<ReadRoute, LongAdder> reads = new EnumMap<>(ReadRoute.class);
-  private final AtomicBoolean isLateMarkReported = new AtomicBoolean();
+  private final AtomicReference<@Nullable String> lateMarkWarning = new AtomicReference<>();
   private final AtomicInteger turn = new AtomicInteger();
-  private final AtomicLong backgroundWrites = new AtomicLong();
+  private final Sessions sessions;
 
   ReadRouter(
       Primary primary, List<Replica> replicas, ReadConsistency level, Duration maxWait, Host host) {
@@ -44,6 +43,7 @@ final class ReadRouter {
     this.level = level;
     this.maxWait = maxWait;
     this.host = host;
+    this.sessions = new Sessions(primary.database());
     for (ReadRoute route : ReadRoute.values()) {
       reads.put(route, new LongAdder());
     }
@@ -61,37 +61,49 @@ final class ReadRouter {
     return Objects.requireNonNull(reads.get(route));
   }
 
-  long backgroundWrites() {
-    return backgroundWrites.get();
+  Sessions sessions() {
+    return sessions;
   }
 
   /** Opens a connection to the primary for work that may write. */
   Binding forWrite(@Nullable ReadSession session) throws SQLException {
-    Connection connection = primary.pool().getConnection();
+    Connection connection = primary.borrow();
     return session == null
-        ? new Binding.Background(connection, backgroundWrites::incrementAndGet)
+        ? new Binding.Background(connection, sessions::countBackgroundWrite)
         : Binding.Write.begin(connection, primary, session);
   }
 
-  /** Counts a read-only transaction whose connection had to choose its server before. */
-  void recordLateMark() {
+  /**
+   * Counts a read-only transaction whose connection had to choose its server before.
+   *
+   * @param user the class that has used the connection first, if it is known
+   */
+  void recordLateMark(@Nullable String user) {
     reads(ReadRoute.MARKED_LATE).increment();
-    if (!isLateMarkReported.getAndSet(true)) {
-      System.getLogger(ReadReplicas.class.getName())
-          .log(
-              Level.WARNING,
-              "A read-only transaction runs on the primary, because its connection was used before"
-                  + " it was marked as read-only. If a tracing or logging wrapper of the data"
-                  + " source does that, upgrade or remove the wrapper. This warning is not"
-                  + " repeated.");
+    if (lateMarkWarning.get() != null) {
+      return;
     }
+    String warning =
+        ("Read-only transactions use the primary instead of a replica whenever %s uses their"
+             + " connection before it is marked as read-only. To keep the replicas, let that code"
+             + " call only setters such as setSchema, or let it run its SQL when the first"
+             + " statement is created and again after a rollback, and undo that SQL when the"
+             + " connection is closed.")
+            .formatted(Objects.requireNonNullElse(user, "the application"));
+    if (lateMarkWarning.compareAndSet(null, warning)) {
+      System.getLogger(ReadReplicas.class.getName()).log(Level.WARNING, warning);
+    }
+  }
+
+  Optional<String> lateMarkWarning() {
+    return Optional.ofNullable(lateMarkWarning.get());
   }
 
   /** Opens a connection for a read-only transaction. */
   Binding forRead(@Nullable ReadSession session, int isolation) throws SQLException {
     if (session == null) {
       reads(ReadRoute.BACKGROUND_WORK).increment();
-      return new Binding.Background(primary.pool().getConnection(), () -> {});
+      return new Binding.Background(primary.borrow(), () -> {});
     }
     session.noticeOtherThreads();
     Token token = session.required();
@@ -115,7 +127,8 @@ final class ReadRouter {
             : List.of();
     if (!awaited.isEmpty()) {
       route = ReadRoute.WAITED;
-      found = await(() -> connectAt(wanted, each -> awaited.contains(each) && each.isAvailable()));
+      Predicate<Replica> isAwaited = each -> awaited.contains(each) && each.isAvailable();
+      found = await(wanted, () -> connectAt(wanted, isAwaited));
     }
     if (found.isEmpty()) {
       boolean isAnyAvailable = replicas.stream().anyMatch(Replica::isAvailable);
@@ -134,12 +147,7 @@ final class ReadRouter {
       throws SQLException {
     reads(route).increment();
     return Binding.PrimaryRead.begin(
-        primary.pool().getConnection(),
-        this,
-        session,
-        token,
-        route == ReadRoute.REPLICAS_BEHIND,
-        awaited);
+        primary.borrow(), this, session, token, route == ReadRoute.REPLICAS_BEHIND, awaited);
   }
 
   private Optional<Checked> connectAt(Position wanted, Predicate<Replica> isEligible) {
@@ -155,8 +163,14 @@ final class ReadRouter {
     return Optional.empty();
   }
 
-  /** Repeats an attempt until it has a result, for at most the maximum wait. */
-  <T> Optional<T> await(Supplier<Optional<T>> attempt) throws SQLException {
+  /**
+   * Makes the primary send a position, and repeats an attempt until it has a result, for at most
+   * the maximum wait. If the primary cannot send the position, nothing is waited for.
+   */
+  <T> Optional<T> await(Position wanted, Supplier<Optional<T>> attempt) throws SQLException {
+    if (maxWait.isZero() || !primary.trySend(wanted)) {
+      return Optional.empty();
+    }
     long end = host.nanoTime() + UnitOfWork.current().limitWait(maxWait).toNanos();
     Optional<T> result = Optional.empty();
     for (long pause = FIRST_PAUSE_NANOS;

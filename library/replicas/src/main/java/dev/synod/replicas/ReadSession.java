@@ -2,6 +2,7 @@ package dev.synod.replicas;
 
 import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.work.ForeignWrites;
+import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ public final class ReadSession {
 
   private static final ThreadLocal<@Nullable Entered> CURRENT = new ThreadLocal<>();
 
-  private final ReadRouter router;
+  private final Sessions sessions;
   private final Consumer<String> listener;
   private Token token;
   private Token published;
@@ -26,23 +27,31 @@ public final class ReadSession {
   private int readers;
 
   private boolean followsOtherThreads;
-  private boolean lacksOtherThreads;
+
+  /** Whether later transactions must see writes that neither the token nor open ones cover. */
+  private boolean lacksForeignWrites;
+
   private long seenBackgroundWrites;
 
   private record Entered(ReadSession session, @Nullable Entered enclosing) {}
 
-  ReadSession(ReadRouter router, Token token, Consumer<String> listener) {
-    this.router = router;
+  /**
+   * Begins a session.
+   *
+   * @param published the token that the client has
+   */
+  ReadSession(Sessions sessions, Token token, Token published, Consumer<String> listener) {
+    this.sessions = sessions;
     this.listener = listener;
     this.token = token;
-    this.published = token;
+    this.published = published;
   }
 
   /** Makes the calling thread's connections belong to this session, until the scope is closed. */
   public Scope enter() {
     Entered enclosing = CURRENT.get();
     CURRENT.set(new Entered(this, enclosing));
-    Scope listening = ForeignWrites.listen(this::forget);
+    Scope listening = ForeignWrites.listen(this::noticeResult);
     return () -> {
       listening.close();
       if (enclosing == null) {
@@ -58,7 +67,7 @@ public final class ReadSession {
    * method if the request hands writes to other threads, and call {@link #token} before responding.
    */
   public void followOtherThreads() {
-    seenBackgroundWrites = router.backgroundWrites();
+    seenBackgroundWrites = sessions.backgroundWrites();
     followsOtherThreads = true;
   }
 
@@ -66,41 +75,52 @@ public final class ReadSession {
   public String token() {
     noticeOtherThreads();
     publish();
-    return published.write(router.primary().database());
+    return published.write(sessions.database());
   }
 
   /**
    * Sends the next read of the calling thread's sessions to the primary. Call this method after
-   * learning of a write by other means, such as a message or the response of another service.
-   * Synod's locks, fences, sagas and idempotent requests call it themselves. Outside a session, it
-   * has no effect.
+   * learning of a write by other means, such as a message or the response of another service. A
+   * result from one of Synod's stores has the same effect. Outside a session, nothing happens.
    */
   public static void requireLatest() {
-    ForeignWrites.report();
+    for (Entered each = CURRENT.get(); each != null; each = each.enclosing) {
+      each.session.forget();
+    }
   }
 
-  static Optional<ReadSession> current(ReadRouter router) {
+  static Optional<ReadSession> current(Sessions sessions) {
     for (Entered each = CURRENT.get(); each != null; each = each.enclosing) {
-      if (each.session.router.equals(router)) {
+      if (each.session.sessions.equals(sessions)) {
         return Optional.of(each.session);
       }
     }
     return Optional.empty();
   }
 
+  /** A transaction that has read a result itself has the writes behind it, and need not wait. */
+  private void noticeResult(@Nullable Connection joined) {
+    if (joined != null && RoutedConnection.isBehind(joined)) {
+      lacksForeignWrites = true;
+      publish();
+    } else {
+      forget();
+    }
+  }
+
   void noticeOtherThreads() {
-    if (followsOtherThreads && seenBackgroundWrites != router.backgroundWrites()) {
-      seenBackgroundWrites = router.backgroundWrites();
-      lacksOtherThreads = true;
+    if (followsOtherThreads && seenBackgroundWrites != sessions.backgroundWrites()) {
+      seenBackgroundWrites = sessions.backgroundWrites();
+      lacksForeignWrites = true;
     }
   }
 
   /** Returns what a read must see now. An open connection may have committed already. */
   Token required() {
-    return lacksOtherThreads ? Token.UNKNOWN : ofOwnThread();
+    return lacksForeignWrites ? Token.UNKNOWN : ofOwnThread();
   }
 
-  /** Returns the same without other threads, whose writes are probably those of other clients. */
+  /** Returns what an open transaction must see. Other threads probably write for other clients. */
   Token ofOwnThread() {
     return writers > 0 ? Token.UNKNOWN : token;
   }
@@ -127,7 +147,7 @@ public final class ReadSession {
   }
 
   void replace(Token ofPrimary) {
-    lacksOtherThreads = false;
+    lacksForeignWrites = false;
     advance(ofPrimary);
   }
 
@@ -147,7 +167,7 @@ public final class ReadSession {
     Token next = readers > 0 ? Token.UNKNOWN : required();
     if (!next.equals(published)) {
       published = next;
-      listener.accept(next.write(router.primary().database()));
+      listener.accept(next.write(sessions.database()));
     }
   }
 }

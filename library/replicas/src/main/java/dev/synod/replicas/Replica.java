@@ -79,6 +79,15 @@ final class Replica {
         && host.nanoTime() - availableUntilNanos < 0;
   }
 
+  /** Returns why the replica is skipped, if a check has found a reason. */
+  Optional<String> warning() {
+    return Optional.ofNullable(unavailability).map(this::skippedBecause);
+  }
+
+  private String skippedBecause(String reason) {
+    return "Replica '%s' is skipped, because %s".formatted(name, reason);
+  }
+
   void setAvailable(Position recent, long nanos) {
     floor = recent;
     availableUntilNanos = nanos;
@@ -92,7 +101,7 @@ final class Replica {
     String earlier = unavailability;
     unavailability = reason;
     if (!reason.equals(earlier)) {
-      LOG.log(Level.WARNING, "Replica ''{0}'' is skipped, because {1}", name, reason);
+      LOG.log(Level.WARNING, skippedBecause(reason));
     }
   }
 
@@ -118,6 +127,7 @@ final class Replica {
     Connection connection = null;
     try {
       connection = pool.getConnection();
+      log.keepSetUp(connection);
       checked = check(connection, wanted);
     } catch (SQLException failure) {
       // A pool that is merely full has no failed connection as the cause of its timeout.

@@ -97,7 +97,11 @@ final class ReplicaMonitor {
       }
       lackedPosition = applied.isEmpty();
       applied.ifPresentOrElse(
-          this::compare, () -> replica.setUnavailable("it does not stream from a primary"));
+          this::compare,
+          () ->
+              replica.setUnavailable(
+                  "it does not stream from a primary, or its connection was left with a role that"
+                      + " hides the timeline"));
     } catch (SQLException failure) {
       isSetupChecked = false;
       replica.setFailed(failure);
@@ -168,6 +172,7 @@ final class ReplicaMonitor {
   private List<String> serversOf(List<Connection> connections) throws SQLException {
     List<String> servers = new ArrayList<>();
     for (Connection connection : connections) {
+      primary.log().keepSetUp(connection);
       connection.setAutoCommit(false);
       try (QueryTimeout limited = QueryTimeout.on(connection)) {
         servers.add(primary.log().ofReplica(limited.connection()).server());

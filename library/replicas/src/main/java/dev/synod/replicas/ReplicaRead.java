@@ -58,7 +58,7 @@ final class ReplicaRead implements Binding {
   }
 
   /**
-   * Waits for what the session has written or locked since the connection was chosen. Another
+   * Waits for what the session has written or learned since the connection was chosen. Another
    * server is no option, because it lacks the connection's variables and statements.
    */
   private void catchUp(Token required) throws SQLException {
@@ -70,11 +70,12 @@ final class ReplicaRead implements Binding {
     boolean canCheck = !hasOneSnapshot || progress != Progress.WITHOUT_QUERY;
     if (wanted == null
         || !canCheck
-        || (positionWith(wanted).isEmpty() && router.await(() -> positionWith(wanted)).isEmpty())) {
+        || (positionWith(wanted).isEmpty()
+            && router.await(wanted, () -> positionWith(wanted)).isEmpty())) {
       throw new SQLTransactionRollbackException(
-          ("Replica '%s' may lack what the client has written or locked since this read-only"
-                  + " transaction began. Retry the transaction, or begin it after the write or the"
-                  + " lock.")
+          ("Replica '%s' may lack what the request has written, locked or learned from Synod since"
+               + " this read-only transaction began. Retry the transaction, or begin it after the"
+               + " write, the lock or the lookup.")
               .formatted(checked.replica().name()),
           "40001");
     }
@@ -88,7 +89,11 @@ final class ReplicaRead implements Binding {
 
   private Optional<Position> positionWith(Position wanted) {
     try {
-      return checked.replica().readPosition(connection()).filter(it -> it.includes(wanted));
+      Optional<Position> applied = checked.replica().readPosition(connection());
+      if (applied.isEmpty() && checked.replica().isAvailable()) {
+        applied = router.primary().log().ofOpenRead(connection(), checked.applied());
+      }
+      return applied.filter(it -> it.includes(wanted));
     } catch (SQLException failure) {
       return Optional.empty();
     }

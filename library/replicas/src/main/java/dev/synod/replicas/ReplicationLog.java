@@ -53,7 +53,36 @@ sealed interface ReplicationLog permits PostgresLog, MariadbLog, MysqlLog {
     return ofPrimary(primary);
   }
 
+  /**
+   * Makes the primary send its log up to a position.
+   *
+   * @param primary a connection with auto-commit
+   * @return false if the position is not in the primary's log
+   */
+  default boolean send(Connection primary, Position wanted) throws SQLException {
+    return true;
+  }
+
+  /** Returns an action that gives any connection the schema that this one has now. */
+  default ConnectionSettings.Reset schemaOf(Connection connection) throws SQLException {
+    String schema = connection.getSchema();
+    return other -> other.setSchema(schema);
+  }
+
+  /** Keeps what a pool has set on a new connection from being undone by a rollback. */
+  default void keepSetUp(Connection borrowed) throws SQLException {}
+
   Standing ofReplica(Connection replica) throws SQLException;
+
+  /**
+   * Returns the position of a replica within a transaction whose role may not read {@link
+   * #ofReplica}; empty if the engine has no other way.
+   *
+   * @param applied the position of the replica before the transaction
+   */
+  default Optional<Position> ofOpenRead(Connection replica, Position applied) throws SQLException {
+    return Optional.empty();
+  }
 
   /**
    * Commits a read-only transaction, and returns a position that includes all that it has read. A

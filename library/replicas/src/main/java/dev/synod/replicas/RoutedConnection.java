@@ -11,6 +11,9 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLNonTransientException;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoutedConnection implements InvocationHandler {
 
+  /** One statement that changes only the session. */
+  private static final Pattern SETTING =
+      Pattern.compile(
+          "(?i)\\s*(reset|discard|set(?!\\s+(statement|global|persist))|select\\s+set_config)\\b[^;]*;?\\s*");
+
   private final ReadRouter router;
   private final @Nullable ReadSession session;
+  private final ConnectionSettings settings;
   private boolean autoCommit;
   private boolean isReadOnly;
   private int isolation;
@@ -29,13 +38,18 @@ final class RoutedConnection implements InvocationHandler {
   /** Covers the queries on the primary after a read-only transaction, since a query can write. */
   private @Nullable Binding laterWrite;
 
+  /** The class that has made the connection choose its server before any transaction began. */
+  private @Nullable String earlyUser;
+
+  private boolean hasTransaction;
   private boolean isBoundForReads;
   private boolean isFromReadOnlyPool;
   private boolean isClosed;
 
   private RoutedConnection(ReadRouter router) {
     this.router = router;
-    this.session = ReadSession.current(router).orElse(null);
+    this.session = ReadSession.current(router.sessions()).orElse(null);
+    this.settings = new ConnectionSettings(router.primary().originals());
     this.autoCommit = router.primary().autoCommit();
     this.isolation = router.primary().isolation();
   }
@@ -46,6 +60,15 @@ final class RoutedConnection implements InvocationHandler {
             RoutedConnection.class.getClassLoader(),
             new Class<?>[] {Connection.class},
             new RoutedConnection(router));
+  }
+
+  /** Returns whether a connection is a routed one, or wraps one. */
+  static boolean isBehind(Connection connection) {
+    try {
+      return connection.isWrapperFor(RoutedConnection.class);
+    } catch (SQLException unknown) {
+      return false;
+    }
   }
 
   @Override
@@ -65,19 +88,49 @@ final class RoutedConnection implements InvocationHandler {
       }
       default -> {
         if (isClosed) {
-          throw new SQLNonTransientConnectionException("The connection is closed", "08003");
+          throw closed();
         }
-        Object result =
-            binding == null
-                ? beforeBinding(method, arguments)
-                : forward(binding, method, arguments);
-        Class<?> type = method.getReturnType();
-        yield result != null
-                && (Statement.class.isAssignableFrom(type) || type == DatabaseMetaData.class)
-            ? new RoutedStatement(result, (Connection) proxy, this).as(type)
-            : result;
+        yield use((Connection) proxy, method, arguments);
       }
     };
+  }
+
+  private @Nullable Object use(Connection proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    String name = method.getName();
+    Object first = arguments == null ? null : arguments[0];
+    if (name.equals("getMetaData")) {
+      return new RoutedMetadata(proxy, this).asProxy();
+    }
+    if (name.equals("isWrapperFor") && RoutedConnection.class.equals(first)) {
+      return true;
+    }
+    hasTransaction |= name.equals("commit") || name.equals("rollback");
+    Object result =
+        binding == null ? beforeBinding(method, arguments) : forward(binding, method, arguments);
+    Class<?> type = method.getReturnType();
+    return result != null && Statement.class.isAssignableFrom(type)
+        ? new RoutedStatement(result, first instanceof String sql ? sql : "", proxy, this).as(type)
+        : result;
+  }
+
+  /** Returns what the primary's metadata would answer, unless the primary itself can be asked. */
+  Optional<String> metadataOfPrimary(String getter) {
+    return binding == null || binding instanceof ReplicaRead
+        ? Optional.ofNullable(router.primary().metadata().get(getter))
+        : Optional.empty();
+  }
+
+  /** Returns the metadata of the server, which is chosen now if necessary. */
+  DatabaseMetaData metadata() throws SQLException {
+    if (isClosed && binding == null) {
+      throw closed();
+    }
+    return (binding == null ? bind() : binding).connection().getMetaData();
+  }
+
+  private static SQLException closed() {
+    return new SQLNonTransientConnectionException("The connection is closed", "08003");
   }
 
   private @Nullable Object beforeBinding(Method method, Object @Nullable [] arguments)
@@ -86,9 +139,21 @@ final class RoutedConnection implements InvocationHandler {
       case "getAutoCommit" -> autoCommit;
       case "isReadOnly" -> isReadOnly;
       case "getTransactionIsolation" -> isolation;
-      case "commit", "getWarnings", "clearWarnings" -> null;
-      case "rollback" -> arguments == null ? null : forward(bind(), method, arguments);
-      default -> remember(method, arguments) ? null : forward(bind(), method, arguments);
+      case "getClientInfo" -> {
+        Optional<Properties> known = settings.unchangedClientInfo();
+        yield arguments == null && known.isPresent()
+            ? known.get()
+            : forward(bind(), method, arguments);
+      }
+      case "getWarnings", "clearWarnings" -> null;
+      case "commit", "rollback" ->
+          arguments == null && !settings.isDeferredInTransaction()
+              ? null
+              : forward(bind(), method, arguments);
+      default ->
+          remember(method, arguments) || settings.defer(method, arguments, autoCommit)
+              ? null
+              : forward(bind(), method, arguments);
     };
   }
 
@@ -118,14 +183,23 @@ final class RoutedConnection implements InvocationHandler {
       if (isolation != router.primary().isolation()) {
         connection.setTransactionIsolation(isolation);
       }
+      settings.applyDeferred(connection);
       if (connection.getAutoCommit() != autoCommit) {
         connection.setAutoCommit(autoCommit);
+      }
+      if (settings.isDeferredInTransaction()) {
+        chosen.beforeExecution(false);
       }
     } catch (SQLException | RuntimeException failure) {
       try (connection) {
         chosen.end();
+        settings.reset(connection);
         throw failure;
       }
+    }
+    boolean isUnmarked = !isReadOnly && autoCommit == router.primary().autoCommit();
+    if (isUnmarked && session != null && router.lateMarkWarning().isEmpty()) {
+      earlyUser = Callers.ofConnection();
     }
     isBoundForReads = isRead && session != null;
     binding = chosen;
@@ -142,7 +216,8 @@ final class RoutedConnection implements InvocationHandler {
         && !isReadOnly
         && method.getName().equals("setReadOnly")
         && (boolean) Objects.requireNonNull(arguments)[0]) {
-      router.recordLateMark();
+      hasTransaction = true;
+      router.recordLateMark(earlyUser);
     }
     // Each change of this setting costs MariaDB and MySQL a round trip.
     if (isFromReadOnlyPool && method.getName().equals("setReadOnly")) {
@@ -153,6 +228,11 @@ final class RoutedConnection implements InvocationHandler {
       bound.rollback();
       return null;
     }
+    // A setter can run SQL, which the check of a replica's position must not roll back.
+    if (settings.isSetter(method) && isReadOnly && !autoCommit) {
+      bound.beforeExecution(false);
+    }
+    settings.notice(method);
     try {
       Object result = method.invoke(bound.connection(), arguments);
       remember(method, arguments);
@@ -162,9 +242,17 @@ final class RoutedConnection implements InvocationHandler {
     }
   }
 
-  /** Hibernate restores the settings at the commit, and still reads for the listeners after it. */
-  void beforeExecution(boolean isQuery) throws SQLException {
+  /**
+   * Checks a statement. Hibernate restores the settings at the commit, and still reads for the
+   * listeners after it. A wrapper of the connection may reset its role or its variables then.
+   *
+   * @param sql the text of the statement; empty if it is unknown
+   */
+  void beforeExecution(boolean isQuery, String sql) throws SQLException {
     boolean followsRead = isBoundForReads && (!isReadOnly || autoCommit);
+    if (followsRead && SETTING.matcher(sql).matches()) {
+      return;
+    }
     if (followsRead && !isQuery) {
       throw new SQLNonTransientException(
           "This connection was routed for a read-only transaction, and cannot write. Close it after"
@@ -181,12 +269,16 @@ final class RoutedConnection implements InvocationHandler {
     Binding bound = isClosed ? null : binding;
     isClosed = true;
     if (bound != null) {
+      if (bound instanceof Binding.Write && !hasTransaction) {
+        router.reads(ReadRoute.NO_TRANSACTION).increment();
+      }
       Connection connection = bound.connection();
       try (connection) {
         bound.end();
         if (laterWrite != null) {
           laterWrite.end();
         }
+        settings.reset(connection);
       }
     }
   }

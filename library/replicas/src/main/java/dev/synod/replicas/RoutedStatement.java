@@ -8,10 +8,13 @@ import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement, or the metadata, of a routed connection. Spring compares a statement's connection
- * with that of its transaction, and closes any other.
+ * A statement of a routed connection. Spring compares a statement's connection with that of its
+ * transaction, and closes any other.
+ *
+ * @param preparedSql the text of a prepared statement; otherwise empty
  */
-record RoutedStatement(Object target, Connection owner, RoutedConnection routing)
+record RoutedStatement(
+    Object target, String preparedSql, Connection owner, RoutedConnection routing)
     implements InvocationHandler {
 
   Object as(Class<?> type) {
@@ -31,7 +34,9 @@ record RoutedStatement(Object target, Connection owner, RoutedConnection routing
       return arguments != null && proxy == arguments[0];
     }
     if (name.startsWith("execute")) {
-      routing.beforeExecution(name.equals("executeQuery"));
+      routing.beforeExecution(
+          name.equals("executeQuery"),
+          arguments != null && arguments[0] instanceof String sql ? sql : preparedSql);
     }
     try {
       return method.invoke(target, arguments);

@@ -215,7 +215,7 @@ class ReplicaSetupTest {
       shop.client(null)
           .request(() -> {
             try (Connection connection = shop.replicas.dataSource().getConnection()) {
-              connection.getMetaData();
+              connection.getSchema();
               connection.setReadOnly(true);
               return RoutedShop.select(connection, 0);
             }

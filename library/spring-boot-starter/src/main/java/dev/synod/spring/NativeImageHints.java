@@ -1,5 +1,6 @@
 package dev.synod.spring;
 
+import dev.synod.patterns.queue.TaskStore;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -14,8 +15,9 @@ final class NativeImageHints implements RuntimeHintsRegistrar {
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-    // A named schema is applied by proxies.
-    for (Class<?> type : List.of(DataSource.class, Connection.class, Statement.class)) {
+    // A named schema is applied by proxies, and a proxy reports the results of a task store.
+    for (Class<?> type :
+        List.of(DataSource.class, Connection.class, Statement.class, TaskStore.class)) {
       hints.proxies().registerJdkProxy(type);
       hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
     }

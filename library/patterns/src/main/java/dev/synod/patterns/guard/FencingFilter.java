@@ -102,9 +102,11 @@ public final class FencingFilter {
 
   private Decision admit(String resource, long token) throws InterruptedException {
     try {
-      fence.admit(resource, token);
-      ForeignWrites.report();
-      return new Decision.Pass(token);
+      // The application's own fence is a store that Synod has no other client for.
+      return ForeignWrites.obtain(() -> {
+        fence.admit(resource, token);
+        return new Decision.Pass(token);
+      });
     } catch (StaleTokenException stale) {
       return new Decision.Refuse(
           PRECONDITION_FAILED,

@@ -179,7 +179,7 @@ public final class GuardedRegister {
   }
 
   private Replaced replaced(Operation operation, long deadline) throws InterruptedException {
-    Result result = leases.store().apply(operation);
+    Result result = leases.applyOnce(operation);
     boolean uncertain = result instanceof Result.Unknown;
     if (result instanceof Result.Unknown(String reason)) {
       leases.observer().happened(new Event.StoreUncertain(key, reason));

@@ -72,8 +72,10 @@ public final class JdbcFence implements Fence {
       if (!connection.getAutoCommit()) {
         throw new IllegalStateException("JdbcFence requires connections with auto-commit on");
       }
-      admit(connection, resource, token);
-      ForeignWrites.report();
+      ForeignWrites.obtain(() -> {
+        admit(connection, resource, token);
+        return token;
+      });
     } catch (StaleTokenException stale) {
       observer.happened(new Event.StaleTokenRefused(resource, token));
       throw stale;

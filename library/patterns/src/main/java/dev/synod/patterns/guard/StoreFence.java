@@ -1,7 +1,6 @@
 package dev.synod.patterns.guard;
 
 import dev.synod.patterns.lease.Leases;
-import dev.synod.patterns.work.ForeignWrites;
 import java.time.Duration;
 
 /**
@@ -30,6 +29,5 @@ public final class StoreFence implements Fence {
   @Override
   public void admit(String resource, long token) throws InterruptedException {
     new GuardedRegister(leases, resource, PREFIX + resource, kept).raise(token);
-    ForeignWrites.report();
   }
 }

@@ -20,7 +20,6 @@ import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.work.CallRecord;
-import dev.synod.patterns.work.ForeignWrites;
 import dev.synod.patterns.work.KeyedRequests;
 import dev.synod.patterns.work.Run;
 import dev.synod.patterns.work.Run.EarlierAttempts;
@@ -125,9 +124,7 @@ final class Execution<T> {
     return look - end < 0 ? look : end;
   }
 
-  /** The client may have lost the first response, and with it the position of its write. */
   private void recordReplay(String name) {
-    ForeignWrites.report();
     LibraryStep.Kind.REPLAYS_KEY.report(name, key.value());
     leases.observer().happened(new Event.Replayed(name));
   }

@@ -13,6 +13,7 @@ import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.Result;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.patterns.work.ForeignWrites;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -100,6 +101,12 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     return attempts(operation, deadline).result();
   }
 
+  /** Applies an operation without a retry, so the outcome can be {@link Result.Unknown}. */
+  @Internal
+  public Result applyOnce(Operation operation) {
+    return ForeignWrites.obtain(() -> store.apply(operation));
+  }
+
   /**
    * Applies an operation with retries, deferring interrupts. The thread's interrupt status is
    * restored before this method returns. Use this variant of {@link #apply} to complete or
@@ -136,7 +143,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
     Host.Signal never = host.signal();
     for (int failures = 1; ; failures++) {
       try {
-        return store.read(key);
+        return ForeignWrites.obtain(() -> store.read(key));
       } catch (StoreException failure) {
         if (!failure.isTransient() || hasPassed(deadline)) {
           throw failure;
@@ -308,7 +315,7 @@ public record Leases(CoordinationStore store, Host host, Observer observer, Leas
 
   /** Sends an operation once, and reports an unknown outcome to the observer. */
   Result attempt(Operation operation) {
-    Result result = SimulationHook.callStore(store, () -> store.apply(operation));
+    Result result = SimulationHook.callStore(store, () -> applyOnce(operation));
     if (result instanceof Result.Unknown(String reason)) {
       observer.happened(new Event.StoreUncertain(operation.key(), reason));
     }

@@ -8,7 +8,6 @@ import dev.synod.patterns.lock.Attempt.Outcome;
 import dev.synod.patterns.observation.Activity;
 import dev.synod.patterns.observation.Event;
 import dev.synod.patterns.observation.Observer;
-import dev.synod.patterns.work.ForeignWrites;
 import dev.synod.patterns.work.UnitOfWork;
 import java.time.Duration;
 import java.util.List;
@@ -123,8 +122,6 @@ final class LockAcquirer {
   }
 
   private LockHandle handle(Request request, Outcome.Granted granted) {
-    // A replica may lack the writes of the previous holder.
-    ForeignWrites.report();
     return new LockHandle(
         new Hold(
             leases,

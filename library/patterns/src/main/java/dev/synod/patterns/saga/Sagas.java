@@ -12,7 +12,6 @@ import dev.synod.patterns.store.Entry;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskQueues;
 import dev.synod.patterns.task.Tasks;
-import dev.synod.patterns.work.ForeignWrites;
 import dev.synod.patterns.work.StrictMode;
 import dev.synod.patterns.work.UnitOfWork;
 import java.sql.Connection;
@@ -188,8 +187,6 @@ public final class Sagas<T> {
     try (outside) {
       return runOrJoin(id, data);
     } finally {
-      // Other threads and processes may have run steps, which the caller's next read must see.
-      ForeignWrites.report();
       runner.running.decrementAndGet();
     }
   }
@@ -289,8 +286,6 @@ public final class Sagas<T> {
     UnitOfWork.current().recordWrite();
     try (outside) {
       return new SagaCancellation(runner, id, !producer).run();
-    } finally {
-      ForeignWrites.report();
     }
   }
 
@@ -354,7 +349,6 @@ public final class Sagas<T> {
     if (takeOver) {
       worker().takeOver(entry.get()).ifPresent(SagaRun::start);
     }
-    ForeignWrites.report();
     return entry.map(outcomes::of);
   }
 

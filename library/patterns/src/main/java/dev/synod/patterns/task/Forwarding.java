@@ -7,7 +7,7 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards all calls of an interface, so that a test can intercept a few. A class that forwards by
+ * Forwards all calls of an interface, so that a few can be intercepted. A class that forwards by
  * hand would silently use the default of each method that the interface gains.
  */
 record Forwarding(Object target, Interceptor interceptor) implements InvocationHandler {
@@ -29,11 +29,11 @@ record Forwarding(Object target, Interceptor interceptor) implements InvocationH
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  /** Returns the target of a proxy, or the object itself if it is not one. */
+  /** Returns the innermost target of a proxy, or the object itself if it is not one. */
   static Object targetOf(Object object) {
     return Proxy.isProxyClass(object.getClass())
             && Proxy.getInvocationHandler(object) instanceof Forwarding forwarding
-        ? forwarding.target()
+        ? targetOf(forwarding.target())
         : object;
   }
 
@@ -42,7 +42,7 @@ record Forwarding(Object target, Interceptor interceptor) implements InvocationH
       throws Throwable {
     Object[] given = arguments == null ? new Object[0] : arguments;
     if (method.getName().equals("equals")) {
-      return given[0] != null && target.equals(targetOf(given[0]));
+      return given[0] != null && targetOf(target).equals(targetOf(given[0]));
     }
     try {
       return interceptor.call(method.getName(), given, () -> method.invoke(target, given));

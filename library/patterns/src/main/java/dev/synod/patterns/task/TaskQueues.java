@@ -10,6 +10,8 @@ import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.Poll;
 import dev.synod.patterns.queue.RateLimit;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.work.ForeignWrites;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,8 +75,32 @@ public final class TaskQueues implements AutoCloseable {
   }
 
   TaskQueues(TaskRuntime runtime, Optional<ManualTime> manualTime) {
-    this.runtime = runtime;
+    this.runtime =
+        new TaskRuntime(
+            reporting(runtime.store()),
+            runtime.transactions(),
+            runtime.host(),
+            runtime.observer(),
+            runtime.settings(),
+            runtime.json());
     this.manualTime = manualTime;
+  }
+
+  /** Returns a view of a store whose results are reported as {@link ForeignWrites}. */
+  private static TaskStore reporting(TaskStore store) {
+    return Forwarding.to(
+        TaskStore.class,
+        store,
+        (method, arguments, target) ->
+            ForeignWrites.obtain(
+                arguments.length > 0 && arguments[0] instanceof Connection joined ? joined : null,
+                target::proceed));
+  }
+
+  /** Returns the store behind the view that a {@link #runtime} has; any other object unchanged. */
+  @Internal
+  public static Object storeBehind(Object view) {
+    return Forwarding.targetOf(view);
   }
 
   /** Creates queues whose handlers run as soon as they are registered. Failures are logged. */

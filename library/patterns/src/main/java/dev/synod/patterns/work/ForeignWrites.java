@@ -2,32 +2,71 @@ package dev.synod.patterns.work;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.framework.Scope;
+import java.sql.Connection;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports that a thread's work depends on writes of other threads or processes, such as those of a
- * lock's previous holder. A read replica may not have these writes yet.
+ * Reports that a thread has obtained a result from one of Synod's stores. Any such result can
+ * reveal the writes of other threads or processes, such as those of a lock's previous holder, and a
+ * read replica may not have these writes yet.
+ *
+ * <p>The client of each kind of store makes its calls through {@link #obtain}, so a feature that is
+ * built on a client reports nothing itself.
  */
 @Internal
 public final class ForeignWrites {
 
   private static final ThreadLocal<@Nullable Listeners> CURRENT = new ThreadLocal<>();
 
-  private record Listeners(Runnable innermost, @Nullable Listeners enclosing) {}
+  private record Listeners(Listener innermost, @Nullable Listeners enclosing) {}
+
+  /** Learns of the results that a thread obtains. */
+  @FunctionalInterface
+  public interface Listener {
+    /**
+     * Runs after a store has returned a result.
+     *
+     * @param joined the connection on which the store was asked; null if the store used its own
+     */
+    void obtained(@Nullable Connection joined);
+  }
+
+  /** A call to a store. */
+  @FunctionalInterface
+  public interface StoreCall<R extends @Nullable Object, E extends Throwable> {
+    /** Makes the call. */
+    R make() throws E;
+  }
 
   private ForeignWrites() {}
 
-  /** Runs a listener for each report of the calling thread, until the scope is closed. */
-  public static Scope listen(Runnable listener) {
+  /** Runs a listener for each result of the calling thread, until the scope is closed. */
+  public static Scope listen(Listener listener) {
     Listeners enclosing = CURRENT.get();
     CURRENT.set(new Listeners(listener, enclosing));
     return enclosing == null ? CURRENT::remove : () -> CURRENT.set(enclosing);
   }
 
-  /** Runs the listeners of the calling thread. */
-  public static void report() {
-    for (Listeners each = CURRENT.get(); each != null; each = each.enclosing) {
-      each.innermost.run();
+  /** Makes a call to a store, and reports the result, unless the store has found nothing. */
+  public static <R extends @Nullable Object, E extends Throwable> R obtain(StoreCall<R, E> call)
+      throws E {
+    return obtain(null, call);
+  }
+
+  /**
+   * Makes a call that may join the caller's transaction, and reports the result likewise.
+   *
+   * @param joined the connection that the call uses; null if the store uses its own
+   */
+  public static <R extends @Nullable Object, E extends Throwable> R obtain(
+      @Nullable Connection joined, StoreCall<R, E> call) throws E {
+    R result = call.make();
+    if (!(result instanceof Optional<?> found && found.isEmpty())) {
+      for (Listeners each = CURRENT.get(); each != null; each = each.enclosing) {
+        each.innermost.obtained(joined);
+      }
     }
+    return result;
   }
 }

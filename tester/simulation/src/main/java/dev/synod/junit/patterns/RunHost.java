@@ -10,6 +10,7 @@ import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.host.SimulationHook.Polled;
 import dev.synod.patterns.host.Timer;
 import dev.synod.patterns.queue.MemoryTaskStore;
+import dev.synod.patterns.task.TaskQueues;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -148,7 +149,8 @@ public final class RunHost implements SimulationHook.ProcessHost {
    * store that lets none pass has used none of them. An in-memory task store asks only its host.
    */
   @Override
-  public <R> R callStore(Object store, Supplier<R> call) {
+  public <R> R callStore(Object view, Supplier<R> call) {
+    Object store = TaskQueues.storeBehind(view);
     long before = threads.now();
     R result = call.get();
     if (threads.now() == before && !(store instanceof MemoryTaskStore)) {

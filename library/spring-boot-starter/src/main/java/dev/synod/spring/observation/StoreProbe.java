@@ -5,6 +5,8 @@ import dev.synod.patterns.saga.StrandedSagas;
 import dev.synod.patterns.store.Capabilities;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.task.TaskProblem;
+import dev.synod.replicas.ReadReplicas;
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.store.StoreDescription;
 import dev.synod.spring.task.QueuesInUse;
 import java.util.ArrayList;
@@ -48,10 +50,18 @@ record StoreProbe(CoordinationStore store, BeanFactory beans) {
     putIfAny(details, "strandedSagas", stranded);
     putIfAny(details, "sagasNotCounted", notCounted);
     putIfAny(details, "taskProblems", problems);
+    putIfAny(details, "warnings", warnings());
     boolean sound =
         stranded.isEmpty()
             && problems.stream().allMatch(each -> each.kind() == TaskProblem.Kind.SLOW);
     return new Result(sound ? "UP" : DEGRADED, details);
+  }
+
+  private List<String> warnings() {
+    List<String> all = new ArrayList<>();
+    beans.getBeanProvider(SetupWarnings.class).forEach(setup -> all.addAll(setup.list()));
+    beans.getBeanProvider(ReadReplicas.class).forEach(replicas -> all.addAll(replicas.warnings()));
+    return all;
   }
 
   private static void putIfAny(Map<String, Object> details, String name, List<?> values) {

@@ -2,15 +2,17 @@ package dev.synod.spring.replica;
 
 import dev.synod.micrometer.ReplicaMetrics;
 import dev.synod.replicas.ReadReplicas;
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.StartRefusedException;
 import jakarta.servlet.DispatcherType;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -25,6 +27,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.NativeDetector;
 import org.springframework.core.Ordered;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
@@ -35,6 +38,8 @@ import org.springframework.util.function.SingletonSupplier;
 @Conditional(ReplicaAutoConfiguration.IfConfigured.class)
 @EnableConfigurationProperties(ReplicaProperties.class)
 public final class ReplicaAutoConfiguration {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaAutoConfiguration.class);
 
   private static final List<String> OPEN_IN_VIEW =
       List.of(
@@ -90,15 +95,9 @@ public final class ReplicaAutoConfiguration {
   }
 
   @Bean
-  static BeanPostProcessor synodReplicaDataSource(ConfigurableListableBeanFactory beans) {
-    return new BeanPostProcessor() {
-      @Override
-      public Object postProcessAfterInitialization(Object bean, String name) {
-        return bean instanceof DataSource pool && applicationSources(beans).contains(name)
-            ? new ReplicaDataSource(pool)
-            : bean;
-      }
-    };
+  static DataSourceLayers synodReplicaDataSource(ConfigurableListableBeanFactory beans) {
+    return new DataSourceLayers(
+        name -> applicationSources(beans).contains(name), NativeDetector.inNativeImage());
   }
 
   @Bean
@@ -110,22 +109,34 @@ public final class ReplicaAutoConfiguration {
   @Lazy(false)
   @DependsOnDatabaseInitialization
   ReadReplicas synodReadReplicas(
-      DataSource application, ReplicaProperties properties, ReplicaPools pools) {
+      DataSource application,
+      DataSourceLayers layers,
+      ReplicaProperties properties,
+      ReplicaPools pools,
+      ObjectProvider<SetupWarnings> sharedWarnings) {
+    SetupWarnings warnings = sharedWarnings.getIfAvailable(SetupWarnings::new);
+    List<ReplicaUrl> urls = properties.urls().stream().map(ReplicaUrl::new).toList();
     try {
-      ReplicaDataSource source = application.unwrap(ReplicaDataSource.class);
+      RoutedPool routed = layers.routedPool(application);
+      routed.start();
       ReadReplicas.Builder builder =
-          ReadReplicas.of(source.primary())
+          ReadReplicas.of(routed.pool())
               .consistency(properties.consistency())
               .maxWait(properties.maxWait())
               .maxLag(properties.maxLag());
-      for (String url : properties.urls()) {
-        builder.replica(ReplicaPools.nameOf(url), pools.forReplica(source.primary(), url));
+      for (ReplicaUrl url : urls) {
+        builder.replica(url.name(), pools.forReplica(routed.pool(), url));
       }
-      ReadReplicas replicas = builder.monitorThrough(pools.forMonitor(source.primary())).open();
-      source.routeThrough(replicas.dataSource());
+      ReadReplicas replicas = builder.monitorThroughCopy(pools.forMonitor(routed.pool())).open();
+      routed.routeThrough(replicas.dataSource());
+      if (!routed.isProxy(application)) {
+        new LayerCheck(application, replicas, warnings).run();
+      }
       return replicas;
-    } catch (StartRefusedException refused) {
-      throw refused;
+    } catch (UnroutableException unroutable) {
+      pools.close();
+      warnings.add(LOG, String.valueOf(unroutable.getMessage()));
+      return ReadReplicas.unused(application, urls.stream().map(ReplicaUrl::name).toList());
     } catch (SQLException | RuntimeException failure) {
       throw new StartRefusedException(
           "Synod cannot route reads to synod.replicas.urls: " + failure.getMessage(),

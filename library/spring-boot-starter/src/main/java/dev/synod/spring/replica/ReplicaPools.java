@@ -3,7 +3,6 @@ package dev.synod.spring.replica;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
-import dev.synod.spring.StartRefusedException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.AbstractDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** Opens a copy of the application's pool for each replica. */
 final class ReplicaPools implements AutoCloseable {
@@ -21,23 +19,38 @@ final class ReplicaPools implements AutoCloseable {
 
   private final List<HikariDataSource> pools = new ArrayList<>();
 
-  /** Returns the host, port and database of a URL, without any credentials. */
-  static String nameOf(String url) {
-    return url.replaceFirst("[?;].*", "").replaceFirst("^.*?//(.*@)?", "");
-  }
-
-  DataSource forReplica(DataSource primary, String url) throws SQLException {
-    return open(
-        primary,
-        config -> {
-          config.setJdbcUrl(url);
-          config.setReadOnly(true);
-          config.setPoolName("synod-replica-" + (pools.size() + 1));
-        });
+  /** Returns a read-only pool with the settings of the primary's. */
+  DataSource forReplica(HikariDataSource primary, ReplicaUrl url) throws UnroutableException {
+    if (primary.getJdbcUrl() == null
+        || primary.getDataSource() != null
+        || primary.getDataSourceClassName() != null) {
+      throw new UnroutableException(
+          "the HikariCP pool gets its connections from a dataSource, dataSourceClassName or"
+              + " dataSourceJNDI, whose server Synod cannot change",
+          "configure the pool with a JDBC URL instead");
+    }
+    String completed = url.completedFrom(primary);
+    try {
+      return open(
+          primary,
+          config -> {
+            config.setJdbcUrl(completed);
+            config.setReadOnly(true);
+            config.setPoolName("synod-replica-" + (pools.size() + 1));
+          });
+    } catch (HikariPool.PoolInitializationException failure) {
+      if (primary.getConnectionInitSql() == null) {
+        throw failure;
+      }
+      throw new UnroutableException(
+          "the pool's connectionInitSql fails on replica '%s' (%s)"
+              .formatted(url.name(), failure.getMessage()),
+          "use only statements that a read-only server accepts");
+    }
   }
 
   /** Returns a connection to the primary that the application's load cannot take. */
-  DataSource forMonitor(DataSource primary) throws SQLException {
+  DataSource forMonitor(HikariDataSource primary) {
     return open(
         primary,
         config -> {
@@ -47,18 +60,8 @@ final class ReplicaPools implements AutoCloseable {
         });
   }
 
-  private DataSource open(DataSource primary, Consumer<HikariConfig> changes) throws SQLException {
-    if (primary.isWrapperFor(AbstractRoutingDataSource.class)
-        || !primary.isWrapperFor(HikariDataSource.class)
-        || primary.unwrap(HikariDataSource.class).getJdbcUrl() == null) {
-      throw new StartRefusedException(
-          "synod.replicas.urls requires that the application's data source is one HikariCP pool"
-              + " with a JDBC URL.",
-          "Remove any routing data source, or build the pools and a ReadReplicas yourself.",
-          null);
-    }
+  private DataSource open(HikariDataSource original, Consumer<HikariConfig> changes) {
     HikariConfig config = new HikariConfig();
-    HikariDataSource original = primary.unwrap(HikariDataSource.class);
     original.copyStateTo(config);
     changes.accept(config);
     config.setValidationTimeout(TIMEOUT_MILLIS);

@@ -10,7 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for reads on replicas.
  *
  * @param urls JDBC URLs of the replicas, one for each server. Their pools have the other settings
- *     of the application's pool. Without a URL, all reads use the primary.
+ *     of the application's pool, and the parameters of its URL that can change results. Without a
+ *     URL, all reads use the primary.
  * @param consistency What a client's reads are guaranteed to see: read-your-writes or sequential.
  * @param maxWait Maximum time that a read waits for a replica.
  * @param maxLag Replication lag at which a replica is skipped.

@@ -1,7 +1,7 @@
 package dev.synod.spring.store;
 
 import dev.synod.patterns.api.Internal;
-import dev.synod.spring.replica.ReplicaDataSource;
+import dev.synod.spring.replica.RoutedPool;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -193,15 +193,13 @@ public final class DataSourceRouting {
       while (layer instanceof DelegatingDataSource wrapper
           && wrapper.getTargetDataSource() != null) {
         layer = wrapper.getTargetDataSource();
-        boolean isLazy =
-            wrapper instanceof LazyConnectionDataSourceProxy
-                || wrapper instanceof ReplicaDataSource;
+        boolean isLazy = wrapper instanceof LazyConnectionDataSourceProxy;
         if (wrapper instanceof TransactionAwareDataSourceProxy
             || (isLazy && wrapper.equals(result))) {
           result = layer;
         }
       }
-      return result;
+      return RoutedPool.withoutRouting(result);
     }
 
     private static boolean isReadOnly(Connection connection) throws SQLException {

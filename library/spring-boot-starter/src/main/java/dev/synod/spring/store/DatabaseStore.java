@@ -7,6 +7,7 @@ import dev.synod.patterns.store.Mutation;
 import dev.synod.patterns.store.Nonce;
 import dev.synod.patterns.store.Operation;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
 import dev.synod.stores.jdbc.Schema;
@@ -45,7 +46,7 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
     return connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
   }
 
-  CoordinationStore open() {
+  CoordinationStore open(SetupWarnings warnings) {
     String product;
     String url;
     try (Connection connection = database.getConnection()) {
@@ -58,7 +59,7 @@ record DatabaseStore(DataSource database, StoreProperties properties) {
           failure);
     }
     if (!url.startsWith(IN_THIS_PROCESS)) {
-      StoreSettings.checkNamespaceInDatabase(properties);
+      StoreSettings.checkNamespaceInDatabase(properties, warnings);
     }
     Schema schema = StoreSettings.schema(properties);
     CoordinationStore store =

@@ -3,6 +3,7 @@ package dev.synod.spring.store;
 import dev.synod.patterns.saga.Sagas;
 import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.StartRefusedException;
 import java.sql.SQLException;
 import java.util.List;
@@ -140,7 +141,8 @@ final class Databases
           pool.get(),
           connect(pool.get()).source(),
           properties,
-          beans.getBean(DurabilityPolicy.class));
+          beans.getBean(DurabilityPolicy.class),
+          beans.getBean(SetupWarnings.class));
     } catch (SQLException | StoreException failure) {
       throw TaskDatabase.unusable(failure);
     }
@@ -176,8 +178,9 @@ final class Databases
         }
       }
       StoreConnections connections = connect(pool);
+      DatabaseStore database = new DatabaseStore(connections.source(), properties);
       Opened store =
-          new Opened(pool, connections, new DatabaseStore(connections.source(), properties).open());
+          new Opened(pool, connections, database.open(beans.getBean(SetupWarnings.class)));
       opened.add(store);
       return store;
     } catch (SQLException | StoreException | IllegalArgumentException failure) {

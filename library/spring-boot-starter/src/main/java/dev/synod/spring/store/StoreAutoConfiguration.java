@@ -10,6 +10,7 @@ import dev.synod.patterns.store.CoordinationStore;
 import dev.synod.patterns.store.MemoryStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.spring.PropertyCheck;
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Store;
 import java.nio.file.Path;
@@ -63,6 +64,11 @@ public final class StoreAutoConfiguration {
           PropertyCheck.requirePositive(properties.timeout());
           StoreSettings.schema(properties);
         });
+  }
+
+  @Bean
+  SetupWarnings synodSetupWarnings() {
+    return new SetupWarnings();
   }
 
   @Bean

@@ -4,7 +4,9 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.pool.HikariPool;
+import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.store.StoreException;
+import dev.synod.spring.replica.RoutedPool;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -123,7 +125,7 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
       if (hasSpare || !first.equals(unwrap(HikariDataSource.class))) {
         return obtainTargetDataSource().getClass() == HikariDataSource.class
             ? withinTimeout(first)
-            : super.getConnection();
+            : throughWrappers();
       }
       boolean locking = shared && ApplicationTransaction.usesLocks();
       if (locking && System.nanoTime() - sheddingUntilNanos < 0) {
@@ -138,6 +140,13 @@ record StoreConnections(DataSource source, TransactionLimit places, Runnable end
           throw starved(late);
         }
         throw late;
+      }
+    }
+
+    private Connection throughWrappers() throws SQLException {
+      Scope unrouted = RoutedPool.bypass();
+      try (unrouted) {
+        return super.getConnection();
       }
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.spring.store;
 
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.jdbc.Schema;
 import dev.synod.stores.postgres.PostgresOptions;
@@ -108,7 +109,7 @@ final class StoreSettings {
   }
 
   /** Keys in a database have no namespace; giving them one would hide the existing rows. */
-  static void checkNamespaceInDatabase(StoreProperties properties) {
+  static void checkNamespaceInDatabase(StoreProperties properties, SetupWarnings warnings) {
     String namespace = properties.namespace();
     String schema = properties.schema();
     if (namespace == null
@@ -119,13 +120,12 @@ final class StoreSettings {
         properties.url() == null
             ? "remove synod.store.namespace"
             : "set synod.store.schema to the schema that contains them";
-    LOG.warn(
-        "synod.store.namespace is '{}', but a namespace does not separate applications in a"
-            + " database. All applications that use these tables share their locks, leaders, sagas,"
-            + " tasks and stored responses. To isolate this one, set synod.store.schema={}. If no"
-            + " other application uses its tables, {}; the stored data stays in place.",
-        namespace,
-        namespace,
-        keep);
+    warnings.add(
+        LOG,
+        ("synod.store.namespace is '%s', but a namespace does not separate applications in a"
+             + " database. All applications that use these tables share their locks, leaders,"
+             + " sagas, tasks and stored responses. To isolate this one, set synod.store.schema=%s."
+             + " If no other application uses its tables, %s; the stored data stays in place.")
+            .formatted(namespace, namespace, keep));
   }
 }

@@ -7,6 +7,7 @@ import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.store.UnsafeSetting;
 import dev.synod.patterns.work.StrictMode;
+import dev.synod.spring.SetupWarnings;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.stores.h2.H2Tasks;
 import dev.synod.stores.jdbc.Schema;
@@ -55,6 +56,7 @@ public final class TaskDatabase {
   private final DataSource source;
   private final StoreProperties properties;
   private final DurabilityPolicy policy;
+  private final SetupWarnings warnings;
   private final Schema schema;
   private final String product;
   private final DataSourceRouting.Location location;
@@ -75,13 +77,15 @@ public final class TaskDatabase {
       DataSource pool,
       DataSource source,
       StoreProperties properties,
-      DurabilityPolicy policy)
+      DurabilityPolicy policy,
+      SetupWarnings warnings)
       throws SQLException {
     this.application = application;
     this.pool = pool;
     this.source = source;
     this.properties = properties;
     this.policy = policy;
+    this.warnings = warnings;
     this.schema = StoreSettings.schema(properties);
     this.routed = DataSourceRouting.mayRoute(application);
     try (Connection connection = source.getConnection()) {
@@ -129,7 +133,7 @@ public final class TaskDatabase {
    */
   public TaskStore open(boolean create, boolean notifications) {
     if (!isInMemory()) {
-      StoreSettings.checkNamespaceInDatabase(properties);
+      StoreSettings.checkNamespaceInDatabase(properties, warnings);
     }
     boolean creating = create && properties.createSchema();
     try {

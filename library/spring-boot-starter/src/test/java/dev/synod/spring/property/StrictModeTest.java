@@ -21,6 +21,7 @@ import dev.synod.stores.postgres.PostgresTaskSchema;
 import dev.synod.testing.Integration;
 import dev.synod.testing.Large;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -74,6 +75,25 @@ class StrictModeTest {
 
     lenient().withPropertyValues(keyed).run(it -> assertThat(StrictMode.isEnabled()).isFalse());
     assertThat(log.getAll()).containsOnlyOnce("Set synod.strict=true").contains("keys for a, b");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  @Large
+  void anApplicationIsWarnedUntilItChoosesAMode(CapturedOutput log) {
+    ApplicationContextRunner application =
+        new ApplicationContextRunner().withBean(StrictModeActivation.class);
+    ApplicationContextRunner withoutSystemProperties =
+        application.withInitializer(
+            context -> context.getEnvironment().getPropertySources().remove("systemProperties"));
+    for (String choice : List.of("synod.strict=true", "synod.strict=false")) {
+      application.withPropertyValues(choice).run(it -> assertThat(it).hasNotFailed());
+      withoutSystemProperties.withSystemProperties(choice).run(it -> assertThat(it).hasNotFailed());
+    }
+    assertThat(log).doesNotContain("synod.strict is not set");
+
+    application.run(it -> assertThat(it).hasNotFailed());
+    assertThat(log.getAll()).containsOnlyOnce("synod.strict is not set");
   }
 
   @Test

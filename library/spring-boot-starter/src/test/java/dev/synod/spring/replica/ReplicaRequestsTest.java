@@ -18,6 +18,7 @@ import dev.synod.spring.Await;
 import dev.synod.spring.StartRefusedException;
 import dev.synod.spring.idempotency.Idempotent;
 import dev.synod.testing.Large;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -285,6 +286,16 @@ class ReplicaRequestsTest {
       return registers.set(7, () -> tasks.add("task", "read"));
     }
 
+    @GetMapping("/task")
+    String taskState() {
+      return tasks.find("seen").orElseThrow().state().name();
+    }
+
+    @GetMapping("/without-transaction")
+    String withoutTransaction() {
+      return String.valueOf(jdbc.queryForObject("select pg_is_in_recovery()", Boolean.class));
+    }
+
     @PostMapping("/saga")
     int saga() throws InterruptedException {
       sagas.run("saga", new Order(1));
@@ -415,6 +426,53 @@ class ReplicaRequestsTest {
   void aTaskReadsTheWriteThatHasAddedIt() throws Exception {
     assertThat(post(CLIENT, "/task").body()).isEqualTo("7");
     assertThat(READ_IN_BACKGROUND.take()).isEqualTo(7);
+  }
+
+  @Test
+  void aClientThatSeesACompletedTaskReadsWhatPrecededIt() throws Exception {
+    servers.execute(0, "update register set val = 7");
+    Tasks<String> tasks = first.getBean(TaskQueues.class).of("reads", String.class);
+    tasks.add("seen", "read");
+    assertThat(READ_IN_BACKGROUND.take()).isEqualTo(7);
+    Await.finished(tasks, "seen");
+
+    HttpResponse<String> state = CLIENT.send(to(second, "/task").build(), BodyHandlers.ofString());
+
+    assertThat(state.body()).isEqualTo("COMPLETED");
+    assertThat(valueAfter(state)).isEqualTo("7");
+  }
+
+  @Test
+  void aQueryWithoutATransactionReadsThePrimaryAndIsCounted() throws Exception {
+    FunctionCounter counter =
+        first
+            .getBean(MeterRegistry.class)
+            .get("synod.replica.reads")
+            .tags("server", "primary", "reason", "no-transaction")
+            .functionCounter();
+    double before = counter.count();
+
+    post(CLIENT, "/write");
+    HttpRequest query = to(first, "/without-transaction").build();
+
+    assertThat(CLIENT.send(query, BodyHandlers.ofString()).body()).isEqualTo("false");
+    assertThat(counter.count()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void theMetricsOfThePoolRemain() {
+    assertThat(first.getBean(MeterRegistry.class).get("jdbc.connections.idle").gauge().value())
+        .isNotNaN();
+  }
+
+  @Test
+  void anInstanceWithoutRoutingSendsItsClientsToThePrimaryOfOtherInstances() throws Exception {
+    String otherUser = "synod.replicas.urls=" + servers.url(1) + "&user=reader";
+    try (ConfigurableApplicationContext unrouted = application(otherUser).run()) {
+      HttpRequest write = to(unrouted, "/write").POST(BodyPublishers.noBody()).build();
+
+      assertThat(valueAfter(CLIENT.send(write, BodyHandlers.ofString()))).isEqualTo("7");
+    }
   }
 
   @Test

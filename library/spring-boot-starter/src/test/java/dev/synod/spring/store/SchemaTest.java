@@ -27,6 +27,9 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -80,6 +83,26 @@ class SchemaTest {
         .run(application -> assertThat(store(application).read("saga")).isPresent());
 
     assertThat(log).contains("does not separate applications", "schema=billing", "schema=shipping");
+  }
+
+  @Test
+  void healthRepeatsTheWarningAboutANamespaceAndStaysUp() {
+    service()
+        .run(application ->
+            assertThat(health(application).getDetails()).doesNotContainKey("warnings"));
+
+    service("namespace=billing")
+        .withPropertyValues("synod.strict=true")
+        .run(application -> {
+          assertThat(health(application).getStatus()).isEqualTo(Status.UP);
+          assertThat(health(application).getDetails().get("warnings"))
+              .asString()
+              .containsOnlyOnce("does not separate applications");
+        });
+  }
+
+  private static Health health(ApplicationContext application) {
+    return application.getBean(HealthIndicator.class).health();
   }
 
   @Test

@@ -72,7 +72,7 @@
  *     calls</td></tr>
  * <tr><td>synod.limit.refused</td><td>counter</td><td>name, criticality</td><td>Calls rejected
  *     because of overload</td></tr>
- * <tr><td>synod.replica.reads</td><td>counter</td><td>server, reason</td><td>Read-only transactions,
+ * <tr><td>synod.replica.reads</td><td>counter</td><td>server, reason</td><td>Read-only transactions
  *     and a request's connections without a transaction,
  *     on the {@code primary} or a {@code replica}, by {@link dev.synod.replicas.ReadRoute}
  *     </td></tr>

@@ -25,7 +25,8 @@ final class RoutedConnection implements InvocationHandler {
   /** One statement that changes only the session. */
   private static final Pattern SETTING =
       Pattern.compile(
-          "(?i)\\s*(reset|discard|set(?!\\s+(statement|global|persist))|select\\s+set_config)\\b[^;]*;?\\s*");
+          "(?i)\\s*(reset|discard|set(?!\\s+(statement|global|persist))"
+              + "|select\\s+set_config)\\b[^;]*;?\\s*");
 
   private final ReadRouter router;
   private final @Nullable ReadSession session;

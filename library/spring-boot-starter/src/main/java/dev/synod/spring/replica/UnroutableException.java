@@ -13,7 +13,8 @@ final class UnroutableException extends Exception {
    */
   UnroutableException(String reason, String remedy) {
     super(
-        "All reads use the primary instead of synod.replicas.urls, because %s. To keep the replicas, %s."
+        ("All reads use the primary instead of synod.replicas.urls, because %s."
+                + " To keep the replicas, %s.")
             .formatted(reason, remedy));
   }
 }

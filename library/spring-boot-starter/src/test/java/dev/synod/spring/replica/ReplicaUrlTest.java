@@ -26,7 +26,7 @@ class ReplicaUrlTest {
           postgresql://p/d?targetServerType=primary&sslmode=require | postgresql://r/d | ''
           postgresql://p/d?password=a | postgresql://r/d?user=shop&password=b | ''
           postgresql://p/d?a=1 | postgresql://r/d?a=1&prepareThreshold=0 | ''
-          mariadb:sequential://p,q/d?initSql=START TRANSACTION READ WRITE;COMMIT | mariadb://r/d | ''
+          mariadb:sequential://p/d?initSql=START TRANSACTION READ WRITE;COMMIT | mariadb://r | ''
           mariadb://p/d?initSql=SET ROLE a | mariadb:loadbalance://r,s/d | ?initSql=SET ROLE a
           """)
   void aReplicaInheritsTheParametersThatCanChangeResults(

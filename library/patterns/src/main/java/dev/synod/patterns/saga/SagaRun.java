@@ -353,11 +353,14 @@ final class SagaRun<T> {
       return UnsettledEffectException.refused(contradiction.get(), failure);
     }
     if (sent.leavesCrashUnresolved(requests.results())) {
-      String warning =
-          "Saga '%s' is compensated, although an earlier attempt of its pivot has left no record."
-              + " If the pivot calls a provider, check that it has had no effect there. With"
-              + " synod.strict=true, such a saga is parked";
-      leases.host().report(warning.formatted(entry.key()), failure);
+      leases
+          .host()
+          .report(
+              ("Saga '%s' is compensated, although an earlier attempt of its pivot has left no"
+                      + " record. If the pivot calls a provider, check that it has had no effect"
+                      + " there. With synod.strict=true, such a saga is parked")
+                  .formatted(entry.key()),
+              failure);
     }
     return failure;
   }

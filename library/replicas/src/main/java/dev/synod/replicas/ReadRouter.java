@@ -26,6 +26,9 @@ final class ReadRouter {
   private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(1).toNanos();
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
+  /** A stack walk costs as much as a short query, so only so many are made in a row. */
+  private static final int EARLY_USER_LOOKUPS = 1_000;
+
   private final Primary primary;
   private final List<Replica> replicas;
   private final ReadConsistency level;
@@ -33,6 +36,7 @@ final class ReadRouter {
   private final Host host;
   private final Map<ReadRoute, LongAdder> reads = new EnumMap<>(ReadRoute.class);
   private final AtomicReference<@Nullable String> lateMarkWarning = new AtomicReference<>();
+  private final AtomicInteger lookupsLeft = new AtomicInteger(EARLY_USER_LOOKUPS);
   private final AtomicInteger turn = new AtomicInteger();
   private final Sessions sessions;
 
@@ -83,16 +87,26 @@ final class ReadRouter {
     if (lateMarkWarning.get() != null) {
       return;
     }
+    if (user == null && lookupsLeft.getAndSet(EARLY_USER_LOOKUPS) <= 0) {
+      return; // The next late mark has the name of the class.
+    }
     String warning =
         ("Read-only transactions use the primary instead of a replica whenever %s uses their"
              + " connection before it is marked as read-only. To keep the replicas, let that code"
              + " call only setters such as setSchema, or let it run its SQL when the first"
              + " statement is created and again after a rollback, and undo that SQL when the"
-             + " connection is closed.")
+             + " connection is closed, with a commit if auto-commit is off.")
             .formatted(Objects.requireNonNullElse(user, "the application"));
     if (lateMarkWarning.compareAndSet(null, warning)) {
       System.getLogger(ReadReplicas.class.getName()).log(Level.WARNING, warning);
     }
+  }
+
+  /** Returns whether a connection should note who uses it first, in case it is marked late. */
+  boolean looksForEarlyUser() {
+    return lateMarkWarning.get() == null
+        && lookupsLeft.get() > 0
+        && lookupsLeft.getAndDecrement() > 0;
   }
 
   Optional<String> lateMarkWarning() {

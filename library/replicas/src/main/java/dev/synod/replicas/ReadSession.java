@@ -98,9 +98,12 @@ public final class ReadSession {
     return Optional.empty();
   }
 
-  /** A transaction that has read a result itself has the writes behind it, and need not wait. */
-  private void noticeResult(@Nullable Connection joined) {
-    if (joined != null && RoutedConnection.isBehind(joined)) {
+  /**
+   * A transaction that has read a result itself has the writes behind it, and need not wait. An
+   * empty result does not fail an open transaction either, since it reveals at most a cleanup.
+   */
+  private void noticeResult(@Nullable Connection joined, boolean isEmpty) {
+    if (isEmpty || (joined != null && RoutedConnection.isBehind(joined))) {
       lacksForeignWrites = true;
       publish();
     } else {

@@ -101,7 +101,8 @@ final class ReplicaMonitor {
           () ->
               replica.setUnavailable(
                   "it does not stream from a primary, or its connection was left with a role that"
-                      + " hides the timeline"));
+                      + " hides the timeline; reset that role, and commit, before the connection is"
+                      + " closed"));
     } catch (SQLException failure) {
       isSetupChecked = false;
       replica.setFailed(failure);

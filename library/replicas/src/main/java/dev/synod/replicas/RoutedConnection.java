@@ -8,12 +8,10 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
-import java.sql.SQLNonTransientException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +19,6 @@ import org.jspecify.annotations.Nullable;
  * is read-only.
  */
 final class RoutedConnection implements InvocationHandler {
-
-  /** One statement that changes only the session. */
-  private static final Pattern SETTING =
-      Pattern.compile(
-          "(?i)\\s*(reset|discard|set(?!\\s+(statement|global|persist))"
-              + "|select\\s+set_config)\\b[^;]*;?\\s*");
 
   private final ReadRouter router;
   private final @Nullable ReadSession session;
@@ -36,11 +28,14 @@ final class RoutedConnection implements InvocationHandler {
   private int isolation;
   private @Nullable Binding binding;
 
-  /** Covers the queries on the primary after a read-only transaction, since a query can write. */
+  /** Covers the statements on the primary after a read-only transaction, which can write. */
   private @Nullable Binding laterWrite;
 
   /** The class that has made the connection choose its server before any transaction began. */
   private @Nullable String earlyUser;
+
+  /** Whether a statement was not run, which may have been the one that resets a tenant's role. */
+  private boolean hasRefusedStatement;
 
   private boolean hasTransaction;
   private boolean isBoundForReads;
@@ -111,7 +106,7 @@ final class RoutedConnection implements InvocationHandler {
         binding == null ? beforeBinding(method, arguments) : forward(binding, method, arguments);
     Class<?> type = method.getReturnType();
     return result != null && Statement.class.isAssignableFrom(type)
-        ? new RoutedStatement(result, first instanceof String sql ? sql : "", proxy, this).as(type)
+        ? new RoutedStatement(result, proxy, this).as(type)
         : result;
   }
 
@@ -199,7 +194,7 @@ final class RoutedConnection implements InvocationHandler {
       }
     }
     boolean isUnmarked = !isReadOnly && autoCommit == router.primary().autoCommit();
-    if (isUnmarked && session != null && router.lateMarkWarning().isEmpty()) {
+    if (isUnmarked && session != null && router.looksForEarlyUser()) {
       earlyUser = Callers.ofConnection();
     }
     isBoundForReads = isRead && session != null;
@@ -220,8 +215,9 @@ final class RoutedConnection implements InvocationHandler {
       hasTransaction = true;
       router.recordLateMark(earlyUser);
     }
-    // Each change of this setting costs MariaDB and MySQL a round trip.
-    if (isFromReadOnlyPool && method.getName().equals("setReadOnly")) {
+    // A replica must keep rejecting writes, and each change costs MariaDB and MySQL a round trip.
+    if ((isFromReadOnlyPool || bound instanceof ReplicaRead)
+        && method.getName().equals("setReadOnly")) {
       remember(method, arguments);
       return null;
     }
@@ -244,26 +240,21 @@ final class RoutedConnection implements InvocationHandler {
   }
 
   /**
-   * Checks a statement. Hibernate restores the settings at the commit, and still reads for the
-   * listeners after it. A wrapper of the connection may reset its role or its variables then.
-   *
-   * @param sql the text of the statement; empty if it is unknown
+   * Prepares a statement's execution. Statements can follow the read-only transaction: Hibernate
+   * reads for the listeners after a commit, and a wrapper resets its role or its variables. A
+   * replica rejects the writes among them itself.
    */
-  void beforeExecution(boolean isQuery, String sql) throws SQLException {
+  void beforeExecution(boolean isQuery) throws SQLException {
     boolean followsRead = isBoundForReads && (!isReadOnly || autoCommit);
-    if (followsRead && SETTING.matcher(sql).matches()) {
-      return;
-    }
-    if (followsRead && !isQuery) {
-      throw new SQLNonTransientException(
-          "This connection was routed for a read-only transaction, and cannot write. Close it after"
-              + " the transaction, and get a new one.",
-          "25006");
-    }
     if (followsRead && laterWrite == null && binding instanceof Binding.PrimaryRead read) {
       laterWrite = Binding.Write.begin(read.connection(), router.primary(), read.session());
     }
-    Objects.requireNonNull(binding).beforeExecution(isQuery);
+    try {
+      Objects.requireNonNull(binding).beforeExecution(isQuery);
+    } catch (SQLException refused) {
+      hasRefusedStatement = true;
+      throw refused;
+    }
   }
 
   private void close() throws SQLException {
@@ -279,8 +270,21 @@ final class RoutedConnection implements InvocationHandler {
         if (laterWrite != null) {
           laterWrite.end();
         }
-        settings.reset(connection);
+        if (hasRefusedStatement) {
+          discard(connection);
+        } else {
+          settings.reset(connection);
+        }
       }
+    }
+  }
+
+  /** Keeps a pool from lending out a connection whose session is in an unknown state. */
+  private static void discard(Connection connection) {
+    try (connection) {
+      connection.abort(Runnable::run);
+    } catch (SQLException evicted) {
+      // A pool notices the abort when it resets the connection, and then removes it.
     }
   }
 }

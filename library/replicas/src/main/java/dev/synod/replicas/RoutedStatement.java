@@ -10,11 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A statement of a routed connection. Spring compares a statement's connection with that of its
  * transaction, and closes any other.
- *
- * @param preparedSql the text of a prepared statement; otherwise empty
  */
-record RoutedStatement(
-    Object target, String preparedSql, Connection owner, RoutedConnection routing)
+record RoutedStatement(Object target, Connection owner, RoutedConnection routing)
     implements InvocationHandler {
 
   Object as(Class<?> type) {
@@ -34,9 +31,7 @@ record RoutedStatement(
       return arguments != null && proxy == arguments[0];
     }
     if (name.startsWith("execute")) {
-      routing.beforeExecution(
-          name.equals("executeQuery"),
-          arguments != null && arguments[0] instanceof String sql ? sql : preparedSql);
+      routing.beforeExecution(name.equals("executeQuery"));
     }
     try {
       return method.invoke(target, arguments);

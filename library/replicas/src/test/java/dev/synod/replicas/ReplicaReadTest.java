@@ -92,6 +92,7 @@ class ReplicaReadTest {
         named(
             "lock",
             () -> new DistributedLock(LEASES, Purpose.EFFICIENCY).tryRun("stock", () -> {})),
+        named("empty lookup", () -> LEASES.read("absent", LEASES.deadline())),
         named("queue", () -> TaskQueues.over(tasks).operator().statistics("mail")),
         named(
             "fence in a table",
@@ -112,8 +113,7 @@ class ReplicaReadTest {
       shop.client(null).put(0, 7);
       Client client = shop.client(null);
 
-      client.request(() -> LEASES.read("absent", LEASES.deadline()));
-      assertThat(client.get(0)).as("after a lookup that found nothing").isZero();
+      assertThat(client.get(0)).as("before the result").isZero();
 
       client.request(result);
       assertThat(client.get(0)).isEqualTo(7);
@@ -300,6 +300,52 @@ class ReplicaReadTest {
   }
 
   @Test
+  void aConnectionWhoseResetWasRefusedIsNotUsedAgain() throws Exception {
+    try (RoutedShop shop = RoutedShop.on(servers, READ_YOUR_WRITES, 0, 1)) {
+      servers.pause(1);
+      shop.client(null).put(0, 7);
+      shop.client(null)
+          .request(() -> {
+            try (Connection read = shop.beginRead()) {
+              value(read, "select set_config('app.tenant', 'north', false)");
+              read.commit();
+              ReadSession.requireLatest();
+              return assertThatThrownBy(
+                      () -> value(read, "select set_config('app.tenant', '', false)"))
+                  .hasMessageContaining("Retry the transaction");
+            }
+          });
+
+      for (int request = 0; request < 3; request++) {
+        shop.client(null)
+            .request(() -> {
+              try (Connection read = shop.beginRead()) {
+                return assertThat(value(read, "select current_setting('app.tenant', true)"))
+                    .isNotEqualTo("north");
+              }
+            });
+      }
+    }
+  }
+
+  @Test
+  void aLocalRoleAfterTheReadSurvivesAWaitForTheReplica() throws Exception {
+    try (RoutedShop shop = patientShop()) {
+      shop.client(null)
+          .request(() -> {
+            try (Connection read = shop.beginRead();
+                Statement statement = read.createStatement()) {
+              read.commit();
+              read.setReadOnly(false);
+              ReadSession.requireLatest();
+              statement.execute("set local role tenant");
+              return assertThat(value(read, "select current_user")).isEqualTo("tenant");
+            }
+          });
+    }
+  }
+
+  @Test
   void afterItsReadAConnectionAcceptsAResetButNoWrite() throws Exception {
     try (RoutedShop shop = patientShop()) {
       shop.client(null)
@@ -307,9 +353,9 @@ class ReplicaReadTest {
             try (Connection read = shop.beginRead();
                 Statement statement = read.createStatement()) {
               read.setAutoCommit(true);
-              statement.execute("reset role");
+              statement.executeUpdate("reset role; reset search_path");
               return assertThatThrownBy(() -> statement.execute("reset role; delete from register"))
-                  .hasMessageContaining("was routed for a read-only transaction");
+                  .hasMessageContaining("read-only transaction");
             }
           });
     }

@@ -234,6 +234,25 @@ class SessionGuaranteesTest {
   }
 
   @Test
+  void aReplicaRejectsAWriteAfterTheReadOnlyTransaction() throws Exception {
+    try (RoutedShop shop = RoutedShop.on(servers, READ_YOUR_WRITES, 0, 1)) {
+      shop.client(null)
+          .request(() -> {
+            try (Connection read = shop.beginRead()) {
+              RoutedShop.select(read, 0);
+              read.commit();
+              read.setAutoCommit(true);
+              read.setReadOnly(false);
+              return assertThatThrownBy(() -> RoutedShop.update(read, 0, 7))
+                  .isInstanceOf(SQLException.class);
+            }
+          });
+
+      assertThat(servers.value(1, "select val from register where id = 0")).isEqualTo("0");
+    }
+  }
+
+  @Test
   void aReadOnlyTransactionCannotWriteOnEitherServerWithAnyDriver() throws Exception {
     for (String driver :
         engine == Engine.POSTGRESQL ? List.of("") : List.of("jdbc:mariadb", "jdbc:mysql")) {

@@ -28,8 +28,9 @@ public final class ForeignWrites {
      * Runs after a store has returned a result.
      *
      * @param joined the connection on which the store was asked; null if the store used its own
+     * @param isEmpty whether a lookup has found nothing
      */
-    void obtained(@Nullable Connection joined);
+    void obtained(@Nullable Connection joined, boolean isEmpty);
   }
 
   /** A call to a store. */
@@ -48,7 +49,7 @@ public final class ForeignWrites {
     return enclosing == null ? CURRENT::remove : () -> CURRENT.set(enclosing);
   }
 
-  /** Makes a call to a store, and reports the result, unless the store has found nothing. */
+  /** Makes a call to a store, and reports the result. */
   public static <R extends @Nullable Object, E extends Throwable> R obtain(StoreCall<R, E> call)
       throws E {
     return obtain(null, call);
@@ -62,10 +63,9 @@ public final class ForeignWrites {
   public static <R extends @Nullable Object, E extends Throwable> R obtain(
       @Nullable Connection joined, StoreCall<R, E> call) throws E {
     R result = call.make();
-    if (!(result instanceof Optional<?> found && found.isEmpty())) {
-      for (Listeners each = CURRENT.get(); each != null; each = each.enclosing) {
-        each.innermost.obtained(joined);
-      }
+    boolean isEmpty = result instanceof Optional<?> found && found.isEmpty();
+    for (Listeners each = CURRENT.get(); each != null; each = each.enclosing) {
+      each.innermost.obtained(joined, isEmpty);
     }
     return result;
   }

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The JDBC URL of a replica. Any parameter that is not known to be harmless may change results, so
@@ -23,6 +25,7 @@ record ReplicaUrl(String text) {
               // The choice of a server
               "(?i)(pg)?(host|port)|targetServerType|loadBalance.*|hostRecheckSeconds|cloudSql.*",
               "ipTypes|retriesAllDown|autoReconnect|failOverReadOnly|galeraAllowedState",
+              "localSocket.*|pipe|unixSocket.*|socksProxy.*",
               // The transport and the authentication
               "ssl.*|(use|require)SSL|serverSslCert|disableSslHostnameVerification|tls.*|gss.*",
               "(trustServer|verifyServer)Certificate|enabled(Ssl|Tls).*|.*(key|trust)Store.*",
@@ -31,7 +34,10 @@ record ReplicaUrl(String text) {
               // Costs, and settings that matter only for writes
               "ApplicationName|connectionAttributes|assumeMinServerVersion|disableSessionTracking",
               "prepareThreshold|preparedStatementCache.*|(cache|useServer)PrepStmts",
-              "prepStmtCache.*|default(Row)?FetchSize|reWriteBatched.*|readOnly"));
+              "prepStmtCache.*|default(Row)?FetchSize|reWriteBatched.*|readOnly(Mode)?"));
+
+  private static final Pattern OF_HOST =
+      Pattern.compile("(?<user>[^/,\\[:@]+)(?::[^/,@]*)?@|(?<=[(,])(?<key>[\\w.]+)=[^(),]*");
 
   /** The assignments with which a URL of MariaDB or MySQL makes sure that it has the primary. */
   private static final List<String> PRIMARY_CHECKS =
@@ -41,7 +47,9 @@ record ReplicaUrl(String text) {
 
   /** Returns the host, port and database, without any credentials. */
   String name() {
-    return text.replaceFirst("[?;].*", "").replaceFirst("^.*?//(.*@)?", "");
+    return text.replaceFirst("[?;].*", "")
+        .replaceFirst("^.*?//(.*@)?", "")
+        .replaceAll("(?<=[(,]password=)[^(),]*", "");
   }
 
   /** Returns this URL with the parameters of the primary's URL that can change results. */
@@ -52,6 +60,12 @@ record ReplicaUrl(String text) {
           "the primary's URL selects the driver %s, and that of replica '%s' selects %s"
               .formatted(driver, name(), driverOf(text)),
           "begin the replica's URL with " + driver);
+    }
+    if (!settingsOfHostsIn(text).equals(settingsOfHostsIn(primary.getJdbcUrl()))) {
+      throw new UnroutableException(
+          "the hosts of the primary and of replica '%s' have other users or settings in their URLs"
+              .formatted(name()),
+          "move these to the pool, or to parameters after the '?'");
     }
     Map<String, String> inherited = sharedParametersOf(primary.getJdbcUrl());
     for (Map.Entry<String, String> own : sharedParametersOf(text).entrySet()) {
@@ -72,6 +86,23 @@ record ReplicaUrl(String text) {
     }
     String separator = text.contains("?") ? "&" : "?";
     return inherited.isEmpty() ? text : text + separator + String.join("&", inherited.values());
+  }
+
+  /**
+   * Returns what MySQL's syntax sets for single hosts, as in {@code user@host} or {@code (a=b)}.
+   */
+  private static Set<String> settingsOfHostsIn(String url) {
+    return OF_HOST
+        .matcher(url.replaceFirst("\\?.*", ""))
+        .results()
+        .filter(it -> it.group("key") == null || !isOwn(it.group("key")))
+        .map(it -> Objects.requireNonNullElse(it.group("user"), it.group()))
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isOwn(String keyOfHost) {
+    return OWN.matcher(keyOfHost).matches()
+        || List.of("type", "address", "password").contains(keyOfHost);
   }
 
   /** Returns a prefix such as {@code jdbc:p6spy:postgresql}, without the mode of failover. */

@@ -314,8 +314,10 @@ class DataSourceLayersTest {
     assertThatThrownBy(() -> layers.routedPool(pool)).hasMessageContaining("native image");
   }
 
-  @Test
-  void aRoleThatIsSetAtTheFirstStatementAppliesOnTheReplica() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRoleThatIsSetAtTheFirstStatementAppliesOnTheReplica(boolean autoCommit) {
+    pool.setAutoCommit(autoCommit);
     application(TenantLayers.RoleAtFirstStatement::new, Place.BEAN_METHOD)
         .run(application -> {
           assertOnStandby(application, "north");

@@ -25,6 +25,8 @@ class ReplicaUrlTest {
           postgresql://p/d?options=-c%20a=b | postgresql://r/d?sslmode=require | &options=-c%20a=b
           postgresql://p/d?targetServerType=primary&sslmode=require | postgresql://r/d | ''
           postgresql://p/d?password=a | postgresql://r/d?user=shop&password=b | ''
+          mariadb://p/d?localSocket=/p.sock | mariadb://r/d | ''
+          mysql://a:b@p:1/d | mysql://a:c@(host=r,port=2)/d?readOnlyMode=always | ''
           postgresql://p/d?a=1 | postgresql://r/d?a=1&prepareThreshold=0 | ''
           mariadb:sequential://p/d?initSql=START TRANSACTION READ WRITE;COMMIT | mariadb://r | ''
           mariadb://p/d?initSql=SET ROLE a | mariadb:loadbalance://r,s/d | ?initSql=SET ROLE a
@@ -42,6 +44,8 @@ class ReplicaUrlTest {
           postgresql://p/d?currentSchema=a | postgresql://r/d?currentSchema=secret | currentSchema
           postgresql://p/d | postgresql://r/d?options=secret | options
           postgresql://p/d | postgresql://r/d?user=secret | user
+          mysql://p/d | mysql://admin:secret@r/d | other users or settings
+          mysql://address=(host=p)(user=secret)/d | mysql://r/d | other users or settings
           p6spy:postgresql://p/d | postgresql://r/d?password=secret | jdbc:p6spy:postgresql
           """)
   void aDifferenceIsNamedWithoutItsValue(String primary, String replica, String named) {

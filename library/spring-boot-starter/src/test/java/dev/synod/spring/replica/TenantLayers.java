@@ -97,13 +97,17 @@ final class TenantLayers {
               new Class<?>[] {Connection.class},
               (proxy, method, arguments) -> {
                 if (Statement.class.isAssignableFrom(method.getReturnType())
+                    && TENANT.get() != null
                     && !hasRole.getAndSet(true)) {
                   isUsed.set(true);
                   withRole(connection);
                 } else if (method.getName().equals("rollback")) {
                   hasRole.set(false);
                 } else if (method.getName().equals("close") && isUsed.getAndSet(false)) {
-                  execute(connection, "reset role");
+                  execute(connection, "/* tenant */ reset role; reset app.tenant");
+                  if (!connection.getAutoCommit()) {
+                    connection.commit();
+                  }
                 }
                 return AopUtils.invokeJoinpointUsingReflection(connection, method, arguments);
               });

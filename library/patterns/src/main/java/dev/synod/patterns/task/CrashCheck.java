@@ -8,6 +8,7 @@ import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.TaskState;
 import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.task.TaskProblem.Kind;
+import dev.synod.patterns.work.Mutex;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -9,6 +9,7 @@ import dev.synod.patterns.queue.Settlement;
 import dev.synod.patterns.queue.TaskLease;
 import dev.synod.patterns.queue.Turns;
 import dev.synod.patterns.task.HeldTask.Interruption;
+import dev.synod.patterns.work.Mutex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

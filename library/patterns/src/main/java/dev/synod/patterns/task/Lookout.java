@@ -3,6 +3,7 @@ package dev.synod.patterns.task;
 import dev.synod.patterns.host.SimulationHook;
 import dev.synod.patterns.queue.Outlook;
 import dev.synod.patterns.queue.TaskStore;
+import dev.synod.patterns.work.Mutex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

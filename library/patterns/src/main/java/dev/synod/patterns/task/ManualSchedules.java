@@ -4,6 +4,7 @@ import dev.synod.patterns.queue.NewTask;
 import dev.synod.patterns.queue.ScheduleTable;
 import dev.synod.patterns.queue.TaskStore;
 import dev.synod.patterns.store.Bytes;
+import dev.synod.patterns.work.Mutex;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;

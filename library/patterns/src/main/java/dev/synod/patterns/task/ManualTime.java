@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.api.Internal;
 import dev.synod.patterns.host.Host;
+import dev.synod.patterns.work.Mutex;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package dev.synod.patterns.task;
 
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.task.TaskProblem.Kind;
+import dev.synod.patterns.work.Mutex;
 import dev.synod.patterns.work.RunIdWarning;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.synod.patterns.task;
 
+import dev.synod.patterns.work.Mutex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

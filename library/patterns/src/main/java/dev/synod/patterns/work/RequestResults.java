@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What became of the keyed requests of one attempt. This class is thread-safe. */
@@ -63,7 +61,7 @@ public final class RequestResults {
     IMPLIED
   }
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Mutex mutex = new Mutex();
   private final Map<Request, Result> ended = new TreeMap<>();
   private final List<Request> running = new ArrayList<>();
 
@@ -77,33 +75,35 @@ public final class RequestResults {
 
   /** Records the start of a call, whose request is unanswered until the call ends. */
   public void begin(Request request) {
-    locked(() -> running.add(request));
+    mutex.run(() -> running.add(request));
   }
 
   /** Records the end of a call. */
   public void end(Request request, Result result, Reading reading) {
-    locked(() -> {
+    mutex.run(() -> {
       running.remove(request);
       boolean isFirstResult = ended.get(request) != Result.SUCCEEDED;
       implied = reading == Reading.IMPLIED && isFirstResult ? request : null;
       received.compute(request.key(), (key, last) -> reading == Reading.NONE ? null : request);
-      return ended.merge(request, result, Result::followedBy);
+      ended.merge(request, result, Result::followedBy);
     });
   }
 
   /** Records the end of a call that has left the sending to a nested call, which is on record. */
   public void endEnclosing(Request request, Request nested) {
-    locked(() -> {
+    mutex.run(() -> {
       running.remove(request);
-      return request.equals(nested) || ended.put(request, Result.REPLACED) == null;
+      if (!request.equals(nested)) {
+        ended.put(request, Result.REPLACED);
+      }
     });
   }
 
   /** Records the application's statement that the latest result for a key is a decline. */
   public void decline(String key) {
-    locked(() -> {
+    mutex.run(() -> {
       Request declined = received.getOrDefault(key, Request.unseen(key));
-      return ended.put(declined, Result.DECLINED) == null;
+      ended.put(declined, Result.DECLINED);
     });
   }
 
@@ -118,7 +118,7 @@ public final class RequestResults {
   }
 
   private boolean replaceImplied(@Nullable Request expected, @Nullable Request next) {
-    return locked(() -> {
+    return mutex.locked(() -> {
       boolean isExpected = Objects.equals(implied, expected);
       implied = isExpected ? next : implied;
       return isExpected;
@@ -137,24 +137,15 @@ public final class RequestResults {
 
   /** Returns the latest request, if a refusal {@linkplain Reading#IMPLIED implies} its decline. */
   public Optional<Request> declinedByRefusal() {
-    return locked(() -> Optional.ofNullable(implied));
+    return mutex.locked(() -> Optional.ofNullable(implied));
   }
 
   /** Returns the result of each request. */
   public Map<Request, Result> all() {
-    return locked(() -> {
+    return mutex.locked(() -> {
       Map<Request, Result> all = new TreeMap<>(ended);
       running.forEach(request -> all.merge(request, Result.UNANSWERED, Result::followedBy));
       return all;
     });
-  }
-
-  private <T> T locked(Supplier<T> work) {
-    lock.lock();
-    try {
-      return work.get();
-    } finally {
-      lock.unlock();
-    }
   }
 }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ public final class TakenKeys {
 
   private static final Owners OWNERS_IN_JVM = new Owners();
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Mutex mutex = new Mutex();
   private final Set<String> named = new TreeSet<>();
   private boolean hasRunKey;
   private boolean isSealed;
@@ -73,8 +72,7 @@ public final class TakenKeys {
    */
   public UUID take(NamedKeys keys, String name) {
     UUID key = keys.of(name);
-    lock.lock();
-    try {
+    return mutex.locked(() -> {
       if (isSealed) {
         throw new IllegalStateException(
             ("cannot take the idempotency key '%s': its attempt has ended without sending anything."
@@ -85,74 +83,48 @@ public final class TakenKeys {
         Owners.ofProcess().put(key.toString(), attempt);
       }
       return key;
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /** Records the application's statement that the request with a key was declined. */
   public void decline(UUID key) {
-    lock.lock();
-    try {
+    mutex.run(() -> {
       if (attempt != null) {
         attempt.results().decline(key.toString());
       }
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /** Records that the application has asked for the key of the whole task, step or action. */
   public void takeRunKey() {
-    lock.lock();
-    try {
-      hasRunKey = true;
-    } finally {
-      lock.unlock();
-    }
+    mutex.run(() -> hasRunKey = true);
   }
 
   /** Returns whether the application has asked for the key of the whole run. */
   public boolean hasRunKey() {
-    lock.lock();
-    try {
-      return hasRunKey;
-    } finally {
-      lock.unlock();
-    }
+    return mutex.locked(() -> hasRunKey);
   }
 
   /** Returns the keys that were taken by name. */
   public List<String> named() {
-    lock.lock();
-    try {
-      return List.copyOf(named);
-    } finally {
-      lock.unlock();
-    }
+    return mutex.locked(() -> List.copyOf(named));
   }
 
   /** Returns whether no key was taken, and then gives out no more. */
   boolean sealIfUnused() {
-    lock.lock();
-    try {
+    return mutex.locked(() -> {
       isSealed = isSealed || (named.isEmpty() && !hasRunKey);
       return isSealed;
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /** Ends the attempt. Later requests of other threads no longer count as its own. */
   public void end() {
-    lock.lock();
-    try {
+    mutex.run(() -> {
       for (String key : named) {
         Owners.ofProcess().remove(key, attempt);
       }
       attempt = null;
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 }

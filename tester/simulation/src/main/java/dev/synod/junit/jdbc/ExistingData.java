@@ -1,8 +1,8 @@
 package dev.synod.junit.jdbc;
 
 import dev.synod.junit.jdbc.clone.Disposable;
-import dev.synod.junit.jdbc.mysql.MysqlClone;
 import dev.synod.junit.jdbc.mysql.MysqlHistory;
+import dev.synod.junit.jdbc.mysql.MysqlLinks;
 import dev.synod.junit.jdbc.postgres.PostgresClone;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Product;
@@ -53,10 +53,17 @@ final class ExistingData {
   static boolean hasLinks(Control control) throws SQLException {
     return switch (Product.of(control.connection())) {
       case POSTGRESQL -> PostgresClone.hasLinks(control);
-      case MYSQL -> MysqlClone.hasLinks(control);
+      case MYSQL -> MysqlLinks.exist(control);
       // H2Clone refuses a linked table before any other step can fail.
       case H2 -> false;
     };
+  }
+
+  /** Returns a caveat for each definition in which {@link #hasLinks} cannot see a link. */
+  static List<String> findUncheckedLinks(Control control) throws SQLException {
+    return Product.of(control.connection()) == Product.MYSQL
+        ? MysqlLinks.findUnchecked(control)
+        : List.of();
   }
 
   /** Returns why a reset of the database could lose data, if it could. */

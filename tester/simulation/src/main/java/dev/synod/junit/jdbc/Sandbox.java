@@ -386,12 +386,14 @@ public final class Sandbox implements AutoCloseable {
       if (!Disposable.isImplied(login, target)) {
         borrowed = login.database.name();
       }
-      String caveat =
+      List<String> caveats = new ArrayList<>();
+      caveats.add(
           "whether other clients wrote to the database "
               + login.database.name()
               + ", which was reset in place because it cannot be cloned: "
-              + reason(failure);
-      return inPlace(target, List.of(caveat));
+              + reason(failure));
+      caveats.addAll(Source.inspect(target, ExistingData::findUncheckedLinks));
+      return inPlace(target, caveats);
     }
     if (coversSetUp) {
       originals.put(login.database, Contents.of(target));

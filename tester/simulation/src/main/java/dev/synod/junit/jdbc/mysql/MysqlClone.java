@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class MysqlClone implements Clone {
 
   private static final int DATABASE_ACCESS_DENIED = 1044;
-  private static final String LOCAL_ENGINES =
-      "(?i)InnoDB|MyISAM|Aria|MEMORY|CSV|ARCHIVE|BLACKHOLE|RocksDB";
+  static final String LOCAL_ENGINES = "(?i)InnoDB|MyISAM|Aria|MEMORY|CSV|ARCHIVE|BLACKHOLE|RocksDB";
 
   /**
    * Matches the {@code DEFINER} clause, which a copy omits. A definer may have no privileges on the
@@ -39,7 +38,7 @@ public final class MysqlClone implements Clone {
   private static final Pattern DEFINER =
       Pattern.compile(" DEFINER=([`\"])(?:(?!\\1).|\\1\\1)*+\\1(@\\1.*?\\1)?");
 
-  private static final String TABLES =
+  static final String TABLES =
       """
       select table_name, table_type, engine from information_schema.tables
       where table_schema = database() and table_type <> 'TEMPORARY'
@@ -62,19 +61,6 @@ public final class MysqlClone implements Clone {
       """
       select trigger_name from information_schema.triggers where trigger_schema = database()
       order by action_order
-      """;
-
-  private static final String PROGRAM_BODIES =
-      """
-      select action_statement from information_schema.triggers where trigger_schema = database()
-      union all
-      select routine_definition from information_schema.routines where routine_schema = database()
-      """;
-
-  private static final String UPDATABLE_VIEWS =
-      """
-      select view_definition from information_schema.views
-      where table_schema = database() and is_updatable = 'YES'
       """;
 
   private static final String UNUSED =
@@ -108,28 +94,6 @@ public final class MysqlClone implements Clone {
   @Override
   public String name() {
     return name;
-  }
-
-  /**
-   * Returns whether a database has a table whose rows may be stored elsewhere, or a view, trigger
-   * or routine that can write to another database. Definitions that the user may not read are not
-   * checked.
-   */
-  public static boolean hasLinks(Control database) throws SQLException {
-    if (database.rows(TABLES).stream()
-        .anyMatch(table -> !table.get(1).equals("VIEW") && !table.get(2).matches(LOCAL_ENGINES))) {
-      return true;
-    }
-    String own = database.value("select database()");
-    MysqlNames names = new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own));
-    List<String> written = new ArrayList<>();
-    for (String program : database.column(PROGRAM_BODIES)) {
-      names.rename(program, written::add, read -> {});
-    }
-    for (String view : database.column(UPDATABLE_VIEWS)) {
-      names.rename(view, written::add, written::add);
-    }
-    return !written.isEmpty();
   }
 
   @Override

@@ -212,6 +212,31 @@ abstract class MysqlCloneContract extends ServerCloneContract {
   }
 
   @Test
+  void aTestWithoutACloneNamesTheDefinitionsThatMayHideALink() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("un_read", false), "un_read", PASSWORD);
+    DataSource root = database("un_read", ITEM, "create view near as select n from item");
+    DatabaseContract.Use insert = database -> script(database, ROW);
+    script(source, "create procedure own() select 1");
+    assertThat(simulate(source, insert)).noneMatch(caveat -> caveat.contains("another database"));
+
+    script(source, "create procedure built() prepare step from @text");
+    script(
+        root,
+        "create procedure of_root() select 1",
+        "revoke trigger, show view on un_read.* from un_read@'127.0.0.1'");
+
+    assertThat(simulate(source, insert))
+        .filteredOn(caveat -> caveat.contains("another database"))
+        .containsExactlyInAnyOrder(
+            "whether the dynamic SQL of the procedure built wrote to another database",
+            "whether the procedure of_root, which the user may not read, wrote to another database",
+            "whether the view near, which the user may not read, wrote to another database",
+            "whether a trigger, which only the TRIGGER privilege reveals, wrote to another"
+                + " database");
+  }
+
+  @Test
   void anotherDatabaseCanOnlyBeRead() throws SQLException {
     DataSource neighbor = database("neighbor", ITEM, ROW);
     DataSource source =

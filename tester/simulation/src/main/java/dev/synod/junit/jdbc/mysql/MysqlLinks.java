@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,80 +17,98 @@ import java.util.regex.Pattern;
  */
 public final class MysqlLinks {
 
-  /** Lists each trigger and routine. The body is empty if the user may not read it. */
-  private static final String PROGRAMS =
+  /**
+   * A view, trigger or routine.
+   *
+   * @param text empty if the user may not read the definition
+   * @param updatable whether this is a view through which a statement can write
+   */
+  private record Definition(String title, String text, boolean updatable) {}
+
+  private static final String DEFINITIONS =
       """
-      select concat('the trigger ', trigger_name), action_statement
+      select concat('the trigger ', trigger_name), action_statement, 'NO'
       from information_schema.triggers where trigger_schema = database()
       union all
-      select concat('the ', lower(routine_type), ' ', routine_name), routine_definition
+      select concat('the ', lower(routine_type), ' ', routine_name), routine_definition, 'NO'
       from information_schema.routines where routine_schema = database()
+      union all
+      select concat('the view ', table_name), view_definition, is_updatable
+      from information_schema.views where table_schema = database()
       """;
 
-  /** Lists each updatable view. The definition is empty if the user may not read it. */
-  private static final String UPDATABLE_VIEWS =
+  private static final String CASCADES_TO_OTHERS =
       """
-      select concat('the view ', table_name), view_definition from information_schema.views
-      where table_schema = database() and is_updatable = 'YES'
+      select 1 from information_schema.referential_constraints
+      where unique_constraint_schema = database() and constraint_schema <> database()
+        and concat(update_rule, delete_rule) regexp 'CASCADE|SET NULL'
       """;
 
-  /** Matches a grant that reveals triggers. Group 1 is a pattern of databases, or null for all. */
-  private static final Pattern TRIGGER_GRANT =
+  /** Matches a grant on whole databases, whose names are a pattern, or null for all databases. */
+  private static final Pattern GRANT =
       Pattern.compile(
-          "GRANT [A-Z ,]*(?:ALL PRIVILEGES|TRIGGER)[A-Z ,]* ON (?:\\*|[`\"](.*)[`\"])\\.\\* TO .*");
+          "GRANT (?<privileges>[A-Z ,]+) ON (?:\\*|[`\"](?<names>.*)[`\"])\\.\\* TO .*");
 
   private MysqlLinks() {}
 
   /**
-   * Returns whether a database has a table whose rows may be stored elsewhere, or a view, trigger
-   * or routine that can write to another database. {@link #findUnchecked} names what this method
-   * cannot see.
+   * Returns whether a database has a table whose rows may be stored elsewhere, or a foreign key,
+   * view, trigger or routine that can write to another database. {@link #findUnchecked} names the
+   * definitions that this method cannot see.
    */
   public static boolean exist(Control database) throws SQLException {
-    if (database.rows(MysqlClone.TABLES).stream()
-        .anyMatch(table ->
-            !table.get(1).equals("VIEW") && !table.get(2).matches(MysqlClone.LOCAL_ENGINES))) {
+    if (!database.rows(CASCADES_TO_OTHERS).isEmpty()
+        || database.rows(MysqlClone.TABLES).stream()
+            .anyMatch(table ->
+                !table.get(1).equals("VIEW") && !table.get(2).matches(MysqlClone.LOCAL_ENGINES))) {
       return true;
     }
     String own = database.value("select database()");
     MysqlNames names = new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own));
     List<String> written = new ArrayList<>();
-    for (List<String> program : database.rows(PROGRAMS)) {
-      names.rename(program.get(1), written::add, read -> {});
-    }
-    for (List<String> view : database.rows(UPDATABLE_VIEWS)) {
-      names.rename(view.get(1), written::add, written::add);
+    for (Definition each : definitions(database)) {
+      names
+          .withQualifiersOf(each.text())
+          .rename(each.text(), written::add, each.updatable() ? written::add : read -> {});
     }
     return !written.isEmpty();
   }
 
   /** Returns a caveat for each definition that may hide a link to another database. */
   public static List<String> findUnchecked(Control database) throws SQLException {
-    List<List<String>> definitions = new ArrayList<>(database.rows(PROGRAMS));
-    definitions.addAll(database.rows(UPDATABLE_VIEWS));
     List<String> unchecked = new ArrayList<>();
-    for (List<String> each : definitions) {
-      if (each.get(1).isEmpty()) {
-        unchecked.add(each.get(0) + ", which the user may not read,");
-      } else if (MysqlNames.isDynamic(new Tokens(each.get(1), Tokens.Syntax.MYSQL_NAMES))) {
-        unchecked.add("the dynamic SQL of " + each.get(0));
+    for (Definition each : definitions(database)) {
+      if (each.text().isEmpty()) {
+        unchecked.add(each.title() + ", which the user may not read,");
+      } else if (MysqlNames.isDynamic(new Tokens(each.text(), Tokens.Syntax.MYSQL_NAMES))) {
+        unchecked.add("the dynamic SQL of " + each.title());
       }
     }
-    if (!seesTriggers(database)) {
-      unchecked.add("a trigger, which only the TRIGGER privilege reveals,");
+    if (!isGranted(database, "TRIGGER")) {
+      unchecked.add("a trigger, which the user cannot see without the TRIGGER privilege,");
+    }
+    if (!isGranted(database, "EXECUTE")) {
+      unchecked.add("a routine, which the user cannot see without the EXECUTE privilege,");
     }
     return unchecked.stream().map("whether %s wrote to another database"::formatted).toList();
   }
 
-  private static boolean seesTriggers(Control database) throws SQLException {
+  private static List<Definition> definitions(Control database) throws SQLException {
+    return database.rows(DEFINITIONS).stream()
+        .map(row -> new Definition(row.get(0), row.get(1), row.get(2).equals("YES")))
+        .toList();
+  }
+
+  /** Returns whether the user, or an active role, has a privilege on the whole database. */
+  private static boolean isGranted(Control database, String privilege) throws SQLException {
     for (String line : database.column("show grants")) {
-      Matcher grant = TRIGGER_GRANT.matcher(line);
+      Matcher grant = GRANT.matcher(line);
       if (grant.matches()
-          && (grant.group(1) == null
-              || !database
-                  .rows("select 1 from dual where database() like ?", grant.group(1))
-                  .isEmpty())) {
-        return true;
+          && grant.group("privileges").matches("ALL PRIVILEGES|.*" + privilege + ".*")) {
+        String names = Objects.requireNonNullElse(grant.group("names"), "%");
+        if (!database.rows("select 1 from dual where database() like ?", names).isEmpty()) {
+          return true;
+        }
       }
     }
     return false;

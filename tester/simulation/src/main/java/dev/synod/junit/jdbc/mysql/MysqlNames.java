@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,6 +75,36 @@ final class MysqlNames {
             .filter(name -> !CloneNames.isOurs(name) || renames.containsKey(name))
             .collect(Collectors.toSet());
     this.renames = renames;
+  }
+
+  private MysqlNames(Set<String> databases, Map<String, String> renames) {
+    this.databases = databases;
+    this.renames = renames;
+  }
+
+  /**
+   * Returns names that also treat the qualifiers in a stored definition as possible databases. The
+   * server hides a database in which the user has no privilege, but a view, trigger or routine
+   * reaches that database with the privileges of its definer.
+   */
+  MysqlNames withQualifiersOf(String definition) {
+    Tokens tokens = new Tokens(definition, Tokens.Syntax.MYSQL_NAMES);
+    Set<String> qualifiers = new HashSet<>();
+    Set<String> rowVariables = new HashSet<>(Set.of("new", "old"));
+    for (int index = 0; index < tokens.size(); index++) {
+      if (tokens.is(index + 1, ".")) {
+        // Digits after the dot are the fraction of a number.
+        if (!tokens.at(index + 2).matches("\\d+(e\\d*)?")) {
+          qualifiers.add(name(tokens, index));
+        }
+      } else if (tokens.at(index - 1).matches("declare|for")) {
+        rowVariables.add(name(tokens, index));
+      }
+    }
+    qualifiers.removeAll(rowVariables);
+    qualifiers.removeAll(Set.of("", "information_schema", "performance_schema", "sys"));
+    qualifiers.addAll(databases);
+    return new MysqlNames(qualifiers, renames);
   }
 
   /** Returns the statement to send, or rejects one that could change another database. */

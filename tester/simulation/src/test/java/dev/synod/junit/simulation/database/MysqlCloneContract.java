@@ -212,6 +212,50 @@ abstract class MysqlCloneContract extends ServerCloneContract {
   }
 
   @Test
+  void aDefinerLinksToADatabaseThatTheUserCannotSee() throws SQLException {
+    DataSource unseen =
+        database("unseen", ITEM, ROW, "create function unseen.f() returns int no sql return 1");
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("definer", false), "definer", PASSWORD);
+    DataSource root =
+        database(
+            "definer",
+            ITEM,
+            "create view aliased as select i.n * 1.5 as n from item i where i.n > .5",
+            "create view total as select count(*) as n from unseen.item",
+            "create trigger own before update on item for each row if new.n > old.n + .5 then"
+                + " set new.n = (select max(u.n) from unseen.item u) * 1.5; end if");
+    DatabaseContract.Use insert = database -> script(database, ROW);
+    assertThat(simulate(source, insert)).singleElement().asString().contains("reset in place");
+
+    for (String link :
+        List.of(
+            "trigger far after insert on item for each row delete from unseen.item",
+            "view far as select n from unseen.item",
+            "view far as select unseen.f() as n")) {
+      script(root, "create " + link);
+      assertThatThrownBy(() -> simulate(source, insert), link)
+          .hasMessageContaining("links to other");
+      script(root, link.replaceFirst("(\\w+ far).*", "drop $1"));
+    }
+    assertThat(column(unseen, ROWS)).containsExactly("1");
+  }
+
+  @Test
+  void aForeignKeyThatCascadesIntoAnotherDatabaseIsALink() {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("upper", false), "upper", PASSWORD);
+    script(source, "create table item (n int primary key)");
+    database(
+        "below",
+        "create table child (n int, foreign key (n) references upper.item (n) on delete cascade)",
+        "grant all on below.* to upper@'127.0.0.1'");
+
+    assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+        .hasMessageContaining("links to other");
+  }
+
+  @Test
   void aTestWithoutACloneNamesTheDefinitionsThatMayHideALink() throws SQLException {
     DataSource source =
         new DriverManagerDataSource(createWithUser("un_read", false), "un_read", PASSWORD);
@@ -232,8 +276,11 @@ abstract class MysqlCloneContract extends ServerCloneContract {
             "whether the dynamic SQL of the procedure built wrote to another database",
             "whether the procedure of_root, which the user may not read, wrote to another database",
             "whether the view near, which the user may not read, wrote to another database",
-            "whether a trigger, which only the TRIGGER privilege reveals, wrote to another"
-                + " database");
+            "whether a trigger, which the user cannot see without the TRIGGER privilege, wrote to"
+                + " another database");
+
+    script(root, "revoke execute on un_read.* from un_read@'127.0.0.1'");
+    assertThat(simulate(source, insert)).anyMatch(caveat -> caveat.contains("EXECUTE privilege"));
   }
 
   @Test

@@ -19,11 +19,13 @@ final class Group {
 
   private final Map<String, Client> clients = new TreeMap<>();
   private final Queue<String> history = new ConcurrentLinkedQueue<>();
+  private final ChildProcesses children;
   private final ProcessBuilder command;
   private final boolean readsLocally;
 
   /** Describes members that run a main class, and get a store's address in {@code STORE}. */
-  Group(Class<?> main, String store, boolean readsLocally) {
+  Group(ChildProcesses children, Class<?> main, String store, boolean readsLocally) {
+    this.children = children;
     this.readsLocally = readsLocally;
     command =
         new ProcessBuilder(
@@ -59,7 +61,7 @@ final class Group {
   }
 
   private Client launch(String name) throws IOException {
-    Process member = command.start();
+    Process member = children.start(command);
     // The end of a member ends every wait for it, so this is the only time limit.
     var unused =
         member

@@ -29,9 +29,10 @@ final class GroupRun {
       failure.printStackTrace();
       System.exit(INTERNAL_ERROR);
     });
-    Runtime.getRuntime().addShutdownHook(new Thread(GroupRun::killChildren));
+    ChildProcesses children = new ChildProcesses();
+    Runtime.getRuntime().addShutdownHook(new Thread(children::killAll));
     Path directory = Path.of(arguments[1]);
-    Group group = new Group(Member.class, serveDatabase(directory), arguments.length > 2);
+    Group group = new Group(children, Member.class, serveDatabase(directory), arguments.length > 2);
     List<String> states = List.of();
     try {
       states = killAndRestart(group);
@@ -43,7 +44,13 @@ final class GroupRun {
     System.out.printf("%n$ synod check %s --guarantee linearizable%n", history);
     List<String> check =
         List.of(arguments[0], "check", history.toString(), "--guarantee", "linearizable");
-    System.exit(report(states, new ProcessBuilder(check).inheritIO().start().waitFor()));
+    int checked = UNKNOWN;
+    try {
+      checked = children.start(new ProcessBuilder(check).inheritIO()).waitFor();
+    } catch (IOException failure) {
+      System.out.println("not checked: " + failure.getMessage());
+    }
+    System.exit(report(states, checked));
   }
 
   /** Only one process can open an H2 file, so this one serves it. Returns the URL for members. */
@@ -95,9 +102,5 @@ final class GroupRun {
       return VIOLATED;
     }
     return distinct == 1 && checked == HOLDS ? HOLDS : UNKNOWN;
-  }
-
-  private static void killChildren() {
-    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
   }
 }

@@ -15,6 +15,8 @@ import dev.synod.stores.h2.H2Store;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.h2.jdbcx.JdbcConnectionPool;
 
@@ -31,14 +33,34 @@ final class Member {
 
   /** Runs a member on the H2 database whose URL is in the environment variable {@code STORE}. */
   public static void main(String[] arguments) throws InterruptedException {
+    BlockingQueue<String> requests = readRequests();
     var connections = JdbcConnectionPool.create(System.getenv("STORE"), null, null);
     try (H2Store store = H2Store.over(connections, Durability.POWER_LOSS)) {
-      serve(store);
+      serve(store, requests);
     }
   }
 
-  /** Prints how many commands came from a snapshot, and then serves until the input ends. */
-  static void serve(CoordinationStore store) throws InterruptedException {
+  /**
+   * Reads the lines of the standard input in the background, and halts the JVM when the input ends.
+   * The input ends with the parent process, which a member must not outlive even while it waits for
+   * the store.
+   */
+  static BlockingQueue<String> readRequests() {
+    BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+    Thread.ofPlatform()
+        .daemon()
+        .start(() -> {
+          for (Scanner input = new Scanner(System.in, UTF_8); input.hasNextLine(); ) {
+            requests.add(input.nextLine());
+          }
+          Runtime.getRuntime().halt(0);
+        });
+    return requests;
+  }
+
+  /** Prints how many commands came from a snapshot, and then answers each request. */
+  static void serve(CoordinationStore store, BlockingQueue<String> requests)
+      throws InterruptedException {
     // The earliest state to which this process has applied a command is that of its snapshot.
     AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
     StateMachine<Sequences, String, Long> machine =
@@ -52,8 +74,9 @@ final class Member {
             ResultCodec.text());
     try (var member = start(store, machine)) {
       System.out.println(Math.min(member.read().commands(), earliest.get()));
-      for (Scanner input = new Scanner(System.in, UTF_8); input.hasNext(); ) {
-        System.out.println(answer(member, input.next(), input.next()));
+      while (true) {
+        String[] words = requests.take().split(" ", 2);
+        System.out.println(answer(member, words[0], words[1]));
       }
     }
   }

@@ -29,7 +29,7 @@ class EtcdFailoverTest {
       throws Exception {
     try (EtcdCluster etcd = EtcdCluster.start(3)) {
       String ports = etcd.port(0) + "," + etcd.port(1) + "," + etcd.port(2);
-      Group group = new Group(EtcdMember.class, ports, false);
+      Group group = new Group(new ChildProcesses(), EtcdMember.class, ports, false);
       try {
         group.start();
         group.awaitProgress();

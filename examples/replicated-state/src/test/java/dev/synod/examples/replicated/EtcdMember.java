@@ -20,7 +20,7 @@ final class EtcdMember {
         Stream.of(System.getenv("STORE").split(",", -1)).map(Integer::valueOf).toList();
     try (var client = EtcdCluster.client(ports);
         EtcdStore store = EtcdStore.over(client, "synod/", TIMEOUT)) {
-      Member.serve(store);
+      Member.serve(store, Member.readRequests());
     }
   }
 }

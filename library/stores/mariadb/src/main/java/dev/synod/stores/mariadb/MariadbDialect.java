@@ -69,6 +69,7 @@ record MariadbDialect(
   static final String NOW = "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
 
   private static final int SEVERAL_ROWS = 1242;
+  private static final int RAISED_BY_DRIVER = -1;
 
   /**
    * If a server crashes while commits wait for the replica, they are visible after the restart, but
@@ -113,10 +114,18 @@ record MariadbDialect(
     return failure.getErrorCode() == DEADLOCK || failure.getErrorCode() == LOCK_WAIT_TIMEOUT;
   }
 
-  /** Whether an error means a wrong schema or missing rights. */
+  /**
+   * Whether an error means a wrong schema or missing rights. MariaDB Connector/J also gives state
+   * 42000 to errors of its own, such as a closed connection, and a pool's timeout repeats the state
+   * of its cause.
+   */
   private static boolean isPermanent(SQLException failure) {
+    if (failure.getErrorCode() == 0 && failure.getCause() instanceof SQLException cause) {
+      return isPermanent(cause);
+    }
     String state = failure.getSQLState();
     return state != null
+        && !(state.equals("42000") && failure.getErrorCode() == RAISED_BY_DRIVER)
         && (state.startsWith("42") || state.startsWith("28") || state.startsWith("3D"))
         && failure.getErrorCode() != TOO_MANY_USER_CONNECTIONS
         && failure.getErrorCode() != USER_LIMIT_REACHED;

@@ -4,6 +4,8 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.fixtures.MysqlServer;
 import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.mariadb.jdbc.MariaDbDataSource;
 
 /** The store's schema in a database of a server. */
 final class StoreDatabase {
@@ -21,19 +23,32 @@ final class StoreDatabase {
   static HikariDataSource pool(
       MysqlServer server, int port, String database, int size, String options) {
     server.administer("create database if not exists " + database);
+    HikariConfig config = new HikariConfig();
     try {
       MariadbStore.createSchema(server.source(database));
+      config.setDataSource(
+          sourceWithOwnTimeout(
+              "jdbc:mariadb://127.0.0.1:%d/%s?user=root&connectTimeout=%d&%s"
+                  .formatted(port, database, MOST_MILLIS_FOR_A_CONNECTION, options)));
     } catch (SQLException failure) {
       throw new AssertionError(failure);
     }
-    HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(
-        "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root&" + options);
     config.setMaximumPoolSize(size);
     config.setMinimumIdle(1);
     config.setConnectionTimeout(MOST_MILLIS_FOR_A_CONNECTION);
     config.setValidationTimeout(MOST_MILLIS_FOR_A_CONNECTION / 2);
     return new HikariDataSource(config);
+  }
+
+  /**
+   * Returns a source whose URL alone decides the login timeout. Given only a URL, HikariCP lowers
+   * the login timeout of the whole JVM, which the logins of other tests exceed on a busy machine.
+   */
+  private static DataSource sourceWithOwnTimeout(String url) throws SQLException {
+    return new MariaDbDataSource(url) {
+      @Override
+      public void setLoginTimeout(int seconds) {}
+    };
   }
 
   /** Deletes all entries. */

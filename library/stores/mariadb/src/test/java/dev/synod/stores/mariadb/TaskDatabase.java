@@ -29,9 +29,6 @@ record TaskDatabase(HikariDataSource pool, MariadbTasks store) implements AutoCl
     }
     config.setMaximumPoolSize(20);
     config.setMinimumIdle(1);
-    // The pools of concurrent test classes lower the login timeout of the whole JVM to 2 s, which a
-    // first connection can exceed on a busy machine. HikariCP retries all later ones by itself.
-    config.setInitializationFailTimeout(60_000);
     settings.accept(config);
     HikariDataSource pool = new HikariDataSource(config);
     MariadbTasks.createSchema(pool);

@@ -252,7 +252,7 @@ final class LogMember<P> {
         messages.add(request.message());
       }
     }
-    if (!messages.isEmpty() && precedence.yieldsToAnother()) {
+    if (!messages.isEmpty() && (precedence.isCatchingUp() || precedence.yieldsToAnother())) {
       serving = List.of();
     }
     append =
@@ -272,7 +272,7 @@ final class LogMember<P> {
         if (isOwn) {
           answer(batch.at().position());
         } else {
-          precedence.noteActivity();
+          precedence.noteOtherBatch();
           claimPrecedenceIfStarved();
         }
       }
@@ -309,6 +309,7 @@ final class LogMember<P> {
     }
     // Until here, the timer can still fail a request for which an earlier one's callback waits.
     queue.remove(serving);
+    precedence.noteEnd();
     if (!serving.isEmpty()) {
       precedence.served();
     }

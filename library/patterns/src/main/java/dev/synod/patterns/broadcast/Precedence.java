@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Precedence {
   static final String KEY = "precedence";
+  static final long PERIOD_NANOS = 200_000_000;
 
   private static final Duration LEASE = Limits.EVERYWHERE.leastLease();
-  private static final long PERIOD_NANOS = 200_000_000;
   private static final long PAUSE_NANOS = 20_000_000;
 
   private final LogEntries entries;
@@ -33,6 +33,9 @@ final class Precedence {
   private long nextCheckNanos;
   private long activeNanos;
   private boolean isYielding;
+
+  /** Whether the last slot that this member read or wrote had the batch of another member. */
+  private boolean isBehind;
 
   Precedence(LogEntries entries) {
     this.entries = entries;
@@ -67,12 +70,27 @@ final class Precedence {
       leases.apply(Operation.release(lease, leases.nonce()), entries.now());
       nextClaimNanos = entries.now();
     }
-    noteActivity();
+    activeNanos = entries.now();
   }
 
-  /** Records that the group has written a batch. */
-  void noteActivity() {
+  /** Records that this member has passed the batch of another member. */
+  void noteOtherBatch() {
     activeNanos = entries.now();
+    isBehind = true;
+  }
+
+  /** Records that this member has reached the end of the log. */
+  void noteEnd() {
+    isBehind = false;
+  }
+
+  /**
+   * Returns whether this member has precedence and has to read to the end of the log before it
+   * writes. A rejected write also passes one slot, but may be too slow to catch up within the
+   * lease.
+   */
+  boolean isCatchingUp() {
+    return held != null && isBehind;
   }
 
   /**

@@ -160,6 +160,27 @@ class StoreBroadcastTest {
   }
 
   @Test
+  void aStarvedMemberCatchesUpByReadingInsteadOfARejectedWriteForEachSlot() throws Exception {
+    StoreBroadcast<String> slow = member(store);
+    await(slow.catchUp());
+    GatedStore.Gate gate = store.holdNextWrite(false);
+    CompletionStage<Long> late = slow.broadcast("late");
+    gate.awaitWrite();
+    StoreBroadcast<String> busy = member(store.anotherClient());
+    for (int count = 0; count < 20; count++) {
+      await(busy.broadcast("busy"));
+    }
+    TimeUnit.NANOSECONDS.sleep(Precedence.PERIOD_NANOS);
+    int before = store.writes.get();
+
+    gate.release(true);
+
+    assertThat(await(late)).isEqualTo(21);
+    // The writes are the claim of precedence, the message, and perhaps already the release.
+    assertThat(store.writes.get() - before).isBetween(2, 3);
+  }
+
+  @Test
   void aDelayedWriteCannotWinATrimmedPosition() throws Exception {
     StoreBroadcast<String> slow = member(store);
     await(slow.catchUp());

@@ -18,6 +18,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
@@ -120,7 +121,9 @@ record MariadbDialect(
    * of its cause.
    */
   private static boolean isPermanent(SQLException failure) {
-    if (failure.getErrorCode() == 0 && failure.getCause() instanceof SQLException cause) {
+    if (failure instanceof SQLTransientConnectionException
+        && failure.getErrorCode() == 0
+        && failure.getCause() instanceof SQLException cause) {
       return isPermanent(cause);
     }
     String state = failure.getSQLState();

@@ -34,6 +34,13 @@ class MariadbErrorsTest {
     assertThat(directAndFromAPool(closed)).noneMatch(MariadbDialect.ERRORS.permanent());
   }
 
+  @Test
+  void aWrapperThatIsNoTimeoutKeepsItsOwnState() {
+    SQLException denied = new SQLException("no password", "28000", new SQLException("no state"));
+
+    assertThat(MariadbDialect.ERRORS.permanent()).accepts(denied);
+  }
+
   /**
    * Returns an error, and the timeouts of a pool that repeat its state with or without its code.
    */

@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc;
 
+import dev.synod.junit.jdbc.clone.DatabaseLinks;
 import dev.synod.junit.jdbc.clone.Disposable;
 import dev.synod.junit.jdbc.mysql.MysqlHistory;
 import dev.synod.junit.jdbc.mysql.MysqlLinks;
@@ -49,21 +50,14 @@ final class ExistingData {
         .toList();
   }
 
-  /** Returns whether a write to the database may change another one, which no reset restores. */
-  static boolean hasLinks(Control control) throws SQLException {
+  /** Returns how a write to the database may change another one, which no reset restores. */
+  static DatabaseLinks findLinks(Control control) throws SQLException {
     return switch (Product.of(control.connection())) {
-      case POSTGRESQL -> PostgresClone.hasLinks(control);
-      case MYSQL -> MysqlLinks.exist(control);
+      case POSTGRESQL -> PostgresClone.findLinks(control);
+      case MYSQL -> MysqlLinks.find(control);
       // H2Clone refuses a linked table before any other step can fail.
-      case H2 -> false;
+      case H2 -> new DatabaseLinks(List.of(), List.of());
     };
-  }
-
-  /** Returns a caveat for each definition in which {@link #hasLinks} cannot see a link. */
-  static List<String> findUncheckedLinks(Control control) throws SQLException {
-    return Product.of(control.connection()) == Product.MYSQL
-        ? MysqlLinks.findUnchecked(control)
-        : List.of();
   }
 
   /** Returns why a reset of the database could lose data, if it could. */

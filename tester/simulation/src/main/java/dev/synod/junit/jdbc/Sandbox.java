@@ -5,6 +5,7 @@ import dev.synod.junit.isolation.Destinations;
 import dev.synod.junit.jdbc.clone.Clone;
 import dev.synod.junit.jdbc.clone.CloneDataSource;
 import dev.synod.junit.jdbc.clone.Contents;
+import dev.synod.junit.jdbc.clone.DatabaseLinks;
 import dev.synod.junit.jdbc.clone.Disposable;
 import dev.synod.junit.jdbc.clone.Hosts;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
@@ -376,8 +377,12 @@ public final class Sandbox implements AutoCloseable {
     try {
       clone = copy(login, target, login.database.name(), List.of());
     } catch (SQLException failure) {
-      if (Source.inspect(target, ExistingData::hasLinks)) {
-        throw Disposable.refusal(login, reason(failure) + ". It has links to other databases");
+      DatabaseLinks links = Source.inspect(target, ExistingData::findLinks);
+      if (!links.found().isEmpty()) {
+        throw Disposable.refusal(
+            login,
+            "%s. It may have links to other databases: %s"
+                .formatted(reason(failure), String.join("; ", links.found())));
       }
       Optional<String> risk = Source.inspect(target, ExistingData::findRisk);
       if (risk.isPresent() && !Disposable.isImplied(login, target)) {
@@ -392,7 +397,7 @@ public final class Sandbox implements AutoCloseable {
               + login.database.name()
               + ", which was reset in place because it cannot be cloned: "
               + reason(failure));
-      caveats.addAll(Source.inspect(target, ExistingData::findUncheckedLinks));
+      caveats.addAll(links.unchecked());
       return inPlace(target, caveats);
     }
     if (coversSetUp) {

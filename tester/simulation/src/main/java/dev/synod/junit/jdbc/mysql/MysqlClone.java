@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class MysqlClone implements Clone {
 
   private static final int DATABASE_ACCESS_DENIED = 1044;
-  static final String LOCAL_ENGINES = "(?i)InnoDB|MyISAM|Aria|MEMORY|CSV|ARCHIVE|BLACKHOLE|RocksDB";
+  private static final String LOCAL_ENGINES =
+      "(?i)InnoDB|MyISAM|Aria|MEMORY|CSV|ARCHIVE|BLACKHOLE|RocksDB";
 
   /**
    * Matches the {@code DEFINER} clause, which a copy omits. A definer may have no privileges on the
@@ -38,7 +39,7 @@ public final class MysqlClone implements Clone {
   private static final Pattern DEFINER =
       Pattern.compile(" DEFINER=([`\"])(?:(?!\\1).|\\1\\1)*+\\1(@\\1.*?\\1)?");
 
-  static final String TABLES =
+  private static final String TABLES =
       """
       select table_name, table_type, engine from information_schema.tables
       where table_schema = database() and table_type <> 'TEMPORARY'
@@ -195,21 +196,30 @@ public final class MysqlClone implements Clone {
         + MysqlData.quote(account.substring(at + 1));
   }
 
-  private static boolean isMariadb(Control control) throws SQLException {
+  static boolean isMariadb(Control control) throws SQLException {
     return control.value("select version()").contains("MariaDB");
   }
 
+  /** Returns the tables whose engine may store their rows outside the database. */
+  static List<String> findLinkedTables(Control database) throws SQLException {
+    return database.rows(TABLES).stream()
+        .filter(table -> !table.get(1).equals("VIEW") && !table.get(2).matches(LOCAL_ENGINES))
+        .map(table -> "the %s table %s".formatted(table.get(2), table.get(0)))
+        .toList();
+  }
+
   private void copy(Control from, Control to) throws SQLException {
+    List<String> linked = findLinkedTables(from);
+    if (!linked.isEmpty()) {
+      throw Disposable.refusal(login, linked.getFirst() + " may be stored elsewhere");
+    }
     histories = MysqlHistory.of(from);
     List<List<String>> views = new ArrayList<>();
     for (List<String> table : from.rows(TABLES)) {
       if (table.get(1).equals("VIEW")) {
         views.add(show(from, "view", table.get(0)));
-      } else if (table.get(2).matches(LOCAL_ENGINES)) {
-        copyTable(from, to, table.get(0), table.get(1).equals("SEQUENCE"));
       } else {
-        throw Disposable.refusal(
-            login, "the %s table %s may be stored elsewhere".formatted(table.get(2), table.get(0)));
+        copyTable(from, to, table.get(0), table.get(1).equals("SEQUENCE"));
       }
     }
     for (List<String> routine : from.rows(ROUTINES)) {

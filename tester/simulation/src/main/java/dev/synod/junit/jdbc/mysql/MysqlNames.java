@@ -28,11 +28,8 @@ import java.util.stream.IntStream;
  */
 final class MysqlNames {
 
-  private static final String DATABASES =
-      """
-      select lower(schema_name) from information_schema.schemata
-      where lower(schema_name) not in ('information_schema', 'performance_schema', 'sys')
-      """;
+  private static final Set<String> SYSTEM_SCHEMAS =
+      Set.of("information_schema", "performance_schema", "sys");
 
   private static final List<String> BEFORE_TABLES =
       List.of(
@@ -71,7 +68,8 @@ final class MysqlNames {
    */
   MysqlNames(Control control, Map<String, String> renames) throws SQLException {
     this.databases =
-        control.column(DATABASES).stream()
+        control.column("select lower(schema_name) from information_schema.schemata").stream()
+            .filter(name -> !SYSTEM_SCHEMAS.contains(name))
             .filter(name -> !CloneNames.isOurs(name) || renames.containsKey(name))
             .collect(Collectors.toSet());
     this.renames = renames;
@@ -102,7 +100,8 @@ final class MysqlNames {
       }
     }
     qualifiers.removeAll(rowVariables);
-    qualifiers.removeAll(Set.of("", "information_schema", "performance_schema", "sys"));
+    qualifiers.removeAll(SYSTEM_SCHEMAS);
+    qualifiers.remove("");
     qualifiers.addAll(databases);
     return new MysqlNames(qualifiers, renames);
   }
@@ -244,7 +243,7 @@ final class MysqlNames {
       }
       boolean function =
           (word.matches("replace|insert|truncate") && tokens.is(at + 1, "("))
-              || (word.equals("from") && tokens.is(at - 3, "extract"));
+              || (word.equals("from") && isInFunctionWithFrom(tokens, at));
       if (BEFORE_TABLES.contains(word) && !function) {
         return condition && word.endsWith("join");
       }
@@ -253,6 +252,14 @@ final class MysqlNames {
       condition |= word.equals("on") && comma < 0;
     }
     return false;
+  }
+
+  /** Returns whether a token is directly within a function whose arguments FROM can separate. */
+  private static boolean isInFunctionWithFrom(Tokens tokens, int index) {
+    return enclosing(tokens, index).stream()
+        .filter(at -> tokens.is(at, "("))
+        .limit(1)
+        .anyMatch(at -> tokens.at(at - 1).matches("extract|trim|substring|substr|mid"));
   }
 
   /**

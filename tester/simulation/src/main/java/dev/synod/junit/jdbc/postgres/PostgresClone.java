@@ -3,6 +3,7 @@ package dev.synod.junit.jdbc.postgres;
 import dev.synod.core.sql.Tokens;
 import dev.synod.junit.jdbc.clone.Clone;
 import dev.synod.junit.jdbc.clone.CloneNames;
+import dev.synod.junit.jdbc.clone.DatabaseLinks;
 import dev.synod.junit.jdbc.clone.Disposable;
 import dev.synod.junit.jdbc.driver.ConnectionFilter;
 import dev.synod.junit.jdbc.driver.UncontrolledException;
@@ -99,16 +100,18 @@ public final class PostgresClone implements Clone {
       where setrole = 0 or pg_has_role(session_user, setrole, 'usage') order by 2
       """;
 
-  /** The ways out of a database: a caveat, and the statement that closes it. */
+  /** The ways out of a database: a caveat, the statement that closes the way, and its name. */
   private static final String LINKS =
       """
       select format('the foreign tables of the server %I, which the clone cannot reach', s.srvname),
         (select string_agg(format('drop user mapping for %I server %I', usename, m.srvname), ';')
-          from pg_user_mappings m where srvid = s.oid)
+          from pg_user_mappings m where srvid = s.oid),
+        format('the foreign server %I', s.srvname)
       from pg_foreign_server s join pg_foreign_data_wrapper w on w.oid = srvfdw
       where fdwname <> 'file_fdw'
       union all
-      select 'calls of dblink, which the clone lacks', 'drop extension dblink cascade'
+      select 'calls of dblink, which the clone lacks', 'drop extension dblink cascade',
+        'the extension dblink'
       from pg_extension where extname = 'dblink'
       """;
 
@@ -127,9 +130,10 @@ public final class PostgresClone implements Clone {
     return name;
   }
 
-  /** Returns whether a database can reach other databases, through foreign tables or dblink. */
-  public static boolean hasLinks(Control database) throws SQLException {
-    return !database.rows(LINKS).isEmpty();
+  /** Returns the foreign servers and extensions through which a database can reach another. */
+  public static DatabaseLinks findLinks(Control database) throws SQLException {
+    return new DatabaseLinks(
+        database.rows(LINKS).stream().map(link -> link.get(2)).toList(), List.of());
   }
 
   @Override

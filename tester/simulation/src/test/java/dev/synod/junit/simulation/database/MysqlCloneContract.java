@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.jdbc.clone.DatabaseLinks;
+import dev.synod.junit.jdbc.mysql.MysqlLinks;
+import dev.synod.junit.jdbc.server.Control;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -222,6 +225,7 @@ abstract class MysqlCloneContract extends ServerCloneContract {
             "definer",
             ITEM,
             "create view aliased as select i.n * 1.5 as n from item i where i.n > .5",
+            "create view trimmed as select i.n, trim(leading '0' from i.n) as text from item i",
             "create view total as select count(*) as n from unseen.item",
             "create trigger own before update on item for each row if new.n > old.n + .5 then"
                 + " set new.n = (select max(u.n) from unseen.item u) * 1.5; end if");
@@ -235,24 +239,43 @@ abstract class MysqlCloneContract extends ServerCloneContract {
             "view far as select unseen.f() as n")) {
       script(root, "create " + link);
       assertThatThrownBy(() -> simulate(source, insert), link)
-          .hasMessageContaining("links to other");
+          .hasMessageContainingAll("links to other", "far, which refers to unseen");
       script(root, link.replaceFirst("(\\w+ far).*", "drop $1"));
     }
     assertThat(column(unseen, ROWS)).containsExactly("1");
   }
 
   @Test
-  void aForeignKeyThatCascadesIntoAnotherDatabaseIsALink() {
+  void aForeignKeyThatCascadesIntoAnotherDatabaseIsALinkEvenIfTheUserCannotSeeIt()
+      throws SQLException {
     DataSource source =
-        new DriverManagerDataSource(createWithUser("upper", false), "upper", PASSWORD);
-    script(source, "create table item (n int primary key)");
-    database(
-        "below",
-        "create table child (n int, foreign key (n) references upper.item (n) on delete cascade)",
-        "grant all on below.* to upper@'127.0.0.1'");
+        new DriverManagerDataSource(createWithUser("up$per", false), "up$per", PASSWORD);
+    script(
+        source,
+        "create table item (n int primary key)",
+        "create table own (n int, foreign key (n) references item (n) on delete cascade)");
+    String child = "create table %s (n int, foreign key (n) references up$per.item (n) %s)";
+    DataSource root = database("below", child.formatted("restricted", ""));
+    DatabaseContract.Use insert = database -> script(database, ROW);
+    assertThat(simulate(source, insert)).singleElement().asString().contains("reset in place");
 
-    assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
-        .hasMessageContaining("links to other");
+    for (String action : List.of("on delete cascade", "on update set null")) {
+      script(root, "drop table if exists child", child.formatted("child", action));
+      assertThatThrownBy(() -> simulate(source, insert), action)
+          .hasMessageContaining("a cascading foreign key of the table below.child");
+    }
+
+    script(root, "revoke process on *.* from up$per@'127.0.0.1'");
+    try (Connection connection = source.getConnection()) {
+      DatabaseLinks links = MysqlLinks.find(new Control(connection));
+      // Some versions of MySQL show InnoDB's foreign keys without the privilege.
+      assertThat(links.found().isEmpty() ? links.unchecked() : links.found())
+          .singleElement()
+          .asString()
+          .contains("foreign key");
+    }
+    script(root, "grant all on below.* to up$per@'127.0.0.1'");
+    assertThatThrownBy(() -> simulate(source, insert)).hasMessageContaining("below.child");
   }
 
   @Test

@@ -64,7 +64,7 @@ abstract class ServerCloneContract extends CloneContract {
     addLinkedTable("leaky");
 
     assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
-        .hasMessageContainingAll("links to other databases", "-Dsynod.jdbc.disposable=leaky");
+        .hasMessageContainingAll("links to other databases: the ", "-Dsynod.jdbc.disposable=leaky");
     assertThat(column(source, ROWS)).isEmpty();
   }
 

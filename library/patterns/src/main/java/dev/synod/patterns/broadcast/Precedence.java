@@ -22,6 +22,12 @@ final class Precedence {
   private static final Duration LEASE = Limits.EVERYWHERE.leastLease();
   private static final long PAUSE_NANOS = 20_000_000;
 
+  /**
+   * The number of lost races after which a member counts as far behind. Near the end of the log, an
+   * immediate write wins more often than one that follows a read.
+   */
+  private static final int BATCHES_BEFORE_READING = 3;
+
   private final LogEntries entries;
   private final Leases leases;
 
@@ -29,13 +35,14 @@ final class Precedence {
   private Nonce claim;
 
   private @Nullable Entry held;
+  private long heldUntilNanos;
   private long nextClaimNanos;
   private long nextCheckNanos;
   private long activeNanos;
   private boolean isYielding;
 
-  /** Whether the last slot that this member read or wrote had the batch of another member. */
-  private boolean isBehind;
+  /** The batches of other members that this member has passed since it saw the end of the log. */
+  private long passedBatches;
 
   Precedence(LogEntries entries) {
     this.entries = entries;
@@ -59,7 +66,8 @@ final class Precedence {
     if (!(result instanceof Result.Unknown)) {
       claim = leases.nonce();
     }
-    nextClaimNanos = now + (held == null ? PERIOD_NANOS : LEASE.toNanos() + PERIOD_NANOS);
+    heldUntilNanos = now + LEASE.toNanos();
+    nextClaimNanos = (held == null ? now : heldUntilNanos) + PERIOD_NANOS;
   }
 
   /** Records that requests were answered, and releases the lease if this member holds it. */
@@ -76,12 +84,12 @@ final class Precedence {
   /** Records that this member has passed the batch of another member. */
   void noteOtherBatch() {
     activeNanos = entries.now();
-    isBehind = true;
+    passedBatches++;
   }
 
   /** Records that this member has reached the end of the log. */
   void noteEnd() {
-    isBehind = false;
+    passedBatches = 0;
   }
 
   /**
@@ -90,7 +98,7 @@ final class Precedence {
    * lease.
    */
   boolean isCatchingUp() {
-    return held != null && isBehind;
+    return held != null && passedBatches >= BATCHES_BEFORE_READING;
   }
 
   /**
@@ -99,6 +107,9 @@ final class Precedence {
    */
   boolean yieldsToAnother() throws InterruptedException {
     long now = entries.now();
+    if (held != null && now - heldUntilNanos < 0) {
+      return false;
+    }
     if (!isYielding && now - activeNanos > PERIOD_NANOS) {
       nextCheckNanos = now + PERIOD_NANOS;
     }

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a total order broadcast whose log is in a store. Any number of members may crash,
- * join and leave. A member makes progress while it reaches the store: if it lags, the other members
- * pause for up to two seconds at a time, in which it must catch up. This class is thread-safe.
+ * join and leave. A member makes progress while it reaches the store: if it lags, members that
+ * write at least five times a second pause for up to two seconds at a time, in which it must catch
+ * up. This class is thread-safe.
  *
  * <p>Each member has one thread, which runs the application's callbacks and completes the stages.
  * Code in that thread delays all broadcasts of this member, and one that it waits for times out. A

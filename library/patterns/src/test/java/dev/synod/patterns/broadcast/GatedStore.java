@@ -11,7 +11,9 @@ import dev.synod.patterns.store.StoreException;
 import dev.synod.patterns.store.Watch;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class GatedStore implements CoordinationStore {
   }
 
   final MemoryStore entries;
+  final Set<String> readKeys = ConcurrentHashMap.newKeySet();
   final AtomicInteger writes = new AtomicInteger();
   private final AtomicReference<@Nullable Runnable> beforeLostRead = new AtomicReference<>();
   private final AtomicReference<@Nullable Gate> next = new AtomicReference<>();
@@ -90,6 +93,7 @@ final class GatedStore implements CoordinationStore {
       failure.run();
       throw new StoreException("the response was lost", true, null);
     }
+    readKeys.add(key);
     return entries.read(key);
   }
 

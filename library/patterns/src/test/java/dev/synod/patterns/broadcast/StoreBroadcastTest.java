@@ -21,6 +21,7 @@ import dev.synod.patterns.store.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -161,23 +162,42 @@ class StoreBroadcastTest {
 
   @Test
   void aStarvedMemberCatchesUpByReadingInsteadOfARejectedWriteForEachSlot() throws Exception {
+    // One write claims precedence, two more are rejected, and the last one has the message.
+    assertThat(callsAfterStarvingBehind(20).writes()).isEqualTo(4);
+  }
+
+  @Test
+  void aStarvedMemberNearTheEndReadsNeitherTheFreeSlotNorItsOwnLease() throws Exception {
+    Calls calls = callsAfterStarvingBehind(2);
+
+    assertThat(calls.writes()).isEqualTo(3);
+    assertThat(calls.readKeys()).doesNotContain("log/log/0/2", "log/log/" + Precedence.KEY);
+  }
+
+  private record Calls(Set<String> readKeys, int writes) {}
+
+  /** Holds a write while another member writes batches, and counts the calls until its answer. */
+  private Calls callsAfterStarvingBehind(int batches) throws Exception {
     StoreBroadcast<String> slow = member(store);
     await(slow.catchUp());
     GatedStore.Gate gate = store.holdNextWrite(false);
     CompletionStage<Long> late = slow.broadcast("late");
     gate.awaitWrite();
     StoreBroadcast<String> busy = member(store.anotherClient());
-    for (int count = 0; count < 20; count++) {
+    for (int count = 0; count < batches; count++) {
       await(busy.broadcast("busy"));
     }
     TimeUnit.NANOSECONDS.sleep(Precedence.PERIOD_NANOS);
-    int before = store.writes.get();
+    store.readKeys.clear();
+    store.writes.set(0);
+    CompletionStage<Calls> calls =
+        late.thenApply(position -> new Calls(Set.copyOf(store.readKeys), store.writes.get()));
 
     gate.release(true);
 
-    assertThat(await(late)).isEqualTo(21);
-    // The writes are the claim of precedence, the message, and perhaps already the release.
-    assertThat(store.writes.get() - before).isBetween(2, 3);
+    Calls counted = await(calls);
+    assertThat(await(late)).isEqualTo(batches + 1);
+    return counted;
   }
 
   @Test

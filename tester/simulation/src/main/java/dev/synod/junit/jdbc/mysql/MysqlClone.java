@@ -231,7 +231,11 @@ public final class MysqlClone implements Clone {
     copyViews(to, views);
   }
 
-  private static List<String> show(Control from, String kind, String object) throws SQLException {
+  static String withoutDefiner(String definition) {
+    return DEFINER.matcher(definition).replaceFirst("");
+  }
+
+  static List<String> show(Control from, String kind, String object) throws SQLException {
     return from.rows("show create " + kind + " " + MysqlData.quote(object)).getFirst();
   }
 
@@ -262,7 +266,7 @@ public final class MysqlClone implements Clone {
       caveats.add("whether the dynamic SQL of " + what + " stays within the clone");
     }
     to.update("set sql_mode = ?, collation_connection = ?", row.get(1), row.get(4));
-    to.execute(confine(what, DEFINER.matcher(row.get(2)).replaceFirst("")));
+    to.execute(confine(what, withoutDefiner(row.get(2))));
   }
 
   /** Repeats failed views for as long as others succeed, which sorts them by dependency. */
@@ -271,8 +275,7 @@ public final class MysqlClone implements Clone {
     for (int failures = 0; !pending.isEmpty(); ) {
       List<String> view = pending.remove();
       int known = caveats.size();
-      String definition =
-          confine("the view " + view.get(0), DEFINER.matcher(view.get(1)).replaceFirst(""));
+      String definition = confine("the view " + view.get(0), withoutDefiner(view.get(1)));
       if (caveats.size() > known) {
         // It reads another database. With this algorithm, nothing can be written through it.
         definition = definition.replaceFirst("ALGORITHM=\\w+", "ALGORITHM=TEMPTABLE");

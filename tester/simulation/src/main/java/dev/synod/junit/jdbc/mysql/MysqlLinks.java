@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,24 +20,36 @@ import java.util.regex.Pattern;
 public final class MysqlLinks {
 
   /**
-   * A view, trigger or routine.
+   * A view, trigger, routine or default value.
    *
    * @param text empty if the user may not read the definition
    * @param updatable whether this is a view through which a statement can write
    */
   private record Definition(String title, String text, boolean updatable) {}
 
-  private static final String DEFINITIONS =
+  private static final String PROGRAMS =
       """
-      select concat('the trigger ', trigger_name), action_statement, 'NO'
-      from information_schema.triggers where trigger_schema = database()
+      select 'trigger', trigger_name from information_schema.triggers
+      where trigger_schema = database()
       union all
-      select concat('the ', lower(routine_type), ' ', routine_name), routine_definition, 'NO'
-      from information_schema.routines where routine_schema = database()
-      union all
-      select concat('the view ', table_name), view_definition, is_updatable
-      from information_schema.views where table_schema = database()
+      select lower(routine_type), routine_name from information_schema.routines
+      where routine_schema = database()
       """;
+
+  private static final String VIEWS =
+      """
+      select table_name, view_definition, is_updatable from information_schema.views
+      where table_schema = database()
+      """;
+
+  private static final String SEQUENCE_DEFAULTS =
+      """
+      select concat(table_name, '.', column_name), column_default from information_schema.columns
+      where table_schema = database() and column_default regexp '(next|set)val[(]'
+      """;
+
+  /** The errors of a user who may not read a definition. */
+  private static final Set<Integer> UNREADABLE = Set.of(1142, 1227, 1305);
 
   /** Lists the tables of other databases that a write cascades to, if the user can see them. */
   private static final String VISIBLE_CASCADES =
@@ -48,15 +59,6 @@ public final class MysqlLinks {
       where unique_constraint_schema = database() and constraint_schema <> database()
         and concat(update_rule, delete_rule) regexp 'CASCADE|SET NULL'
       """;
-
-  /**
-   * Lists the child and the parent of each foreign key of the server that changes the child. The
-   * four lowest bits of the type stand for CASCADE and SET NULL, on delete and on update.
-   */
-  private static final String ALL_CASCADES =
-      "select for_name, ref_name from information_schema.%s where type & 15 <> 0";
-
-  private static final int PRIVILEGE_MISSING = 1227;
 
   /** Matches a grant on whole databases, whose names are a pattern, or null for all databases. */
   private static final Pattern GRANT =
@@ -78,56 +80,42 @@ public final class MysqlLinks {
   public static DatabaseLinks find(Control database) throws SQLException {
     MysqlLinks links = new MysqlLinks(database);
     links.found.addAll(MysqlClone.findLinkedTables(database));
-    links.checkForeignKeys();
-    links.checkDefinitions();
+    Optional<InnodbDictionary> dictionary = InnodbDictionary.read(database);
+    links.checkForeignKeys(dictionary);
+    links.checkDefinitions(dictionary);
     links.checkPrivileges();
     return new DatabaseLinks(
         List.copyOf(links.found),
         links.hidden.stream().map("whether %s wrote to another database"::formatted).toList());
   }
 
-  private void checkForeignKeys() throws SQLException {
-    List<String> children = database.column(VISIBLE_CASCADES);
-    try {
-      children = children.isEmpty() ? findCascadesInInnodb() : children;
-    } catch (SQLException failure) {
-      if (failure.getErrorCode() != PRIVILEGE_MISSING) {
-        throw failure;
-      }
-      hidden.add("a foreign key, which the user cannot see without the PROCESS privilege,");
-    }
+  private void checkForeignKeys(Optional<InnodbDictionary> dictionary) throws SQLException {
+    List<String> children = new ArrayList<>(database.column(VISIBLE_CASCADES));
+    dictionary.ifPresentOrElse(
+        known -> children.addAll(known.cascades()),
+        () ->
+            hidden.add("a foreign key, which the user cannot see without the PROCESS privilege,"));
     children.forEach(child -> found.add("a cascading foreign key of the table " + child));
   }
 
   /**
-   * Returns the tables of other databases that a write cascades to. InnoDB's dictionary also has
-   * the tables in which the user has no privilege.
+   * Finds the definitions that write to another database. A definition has the privileges of its
+   * definer, so it also reaches databases that the user cannot list. A qualifier that is no known
+   * database may be an alias or a database without InnoDB tables, and gets a caveat. Without the
+   * dictionary, each such qualifier counts as a database.
    */
-  private List<String> findCascadesInInnodb() throws SQLException {
-    boolean mariadb = MysqlClone.isMariadb(database);
-    boolean ignoresCase = !database.value("select @@lower_case_table_names").equals("0");
-    String name = ignoresCase ? "lower(database())" : "database()";
-    // MariaDB's dictionary has the name of the database's directory, which escapes many characters.
-    String directory = "convert(cast(convert(%s using filename) as binary) using ascii)";
-    String prefix = database.value("select " + (mariadb ? directory.formatted(name) : name)) + "/";
-    Predicate<String> isOwn =
-        table -> table.regionMatches(ignoresCase, 0, prefix, 0, prefix.length());
-    return database
-        .rows(ALL_CASCADES.formatted(mariadb ? "innodb_sys_foreign" : "innodb_foreign"))
-        .stream()
-        .filter(key -> !isOwn.test(key.get(0)) && isOwn.test(key.get(1)))
-        .map(key -> key.get(0).replace('/', '.'))
-        .toList();
-  }
-
-  private void checkDefinitions() throws SQLException {
+  private void checkDefinitions(Optional<InnodbDictionary> dictionary) throws SQLException {
     String own = database.value("select database()");
-    MysqlNames names = new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own));
+    MysqlNames names =
+        new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own))
+            .withDatabases(dictionary.map(InnodbDictionary::databases).orElse(List.of()));
     for (Definition each : definitions()) {
-      Consumer<String> link = other -> found.add(each.title() + ", which refers to " + other);
-      names
-          .withQualifiersOf(each.text())
-          .rename(each.text(), link, each.updatable() ? link : read -> {});
+      MysqlNames possible = names.withQualifiersOf(each.text());
+      Set<String> linked = writtenBy(each, dictionary.isPresent() ? names : possible);
+      linked.forEach(other -> found.add(each.title() + ", which refers to " + other));
+      for (String qualifier : writtenBy(each, possible)) {
+        hidden.add(each.title() + ", in which " + qualifier + " may name a hidden database,");
+      }
       if (each.text().isEmpty()) {
         hidden.add(each.title() + ", which the user may not read,");
       } else if (MysqlNames.isDynamic(new Tokens(each.text(), Tokens.Syntax.MYSQL_NAMES))) {
@@ -136,10 +124,41 @@ public final class MysqlLinks {
     }
   }
 
+  private static Set<String> writtenBy(Definition definition, MysqlNames names) {
+    Set<String> written = new LinkedHashSet<>();
+    names.rename(
+        definition.text(), written::add, definition.updatable() ? written::add : read -> {});
+    return written;
+  }
+
   private List<Definition> definitions() throws SQLException {
-    return database.rows(DEFINITIONS).stream()
-        .map(row -> new Definition(row.get(0), row.get(1), row.get(2).equals("YES")))
-        .toList();
+    List<Definition> all = new ArrayList<>();
+    for (List<String> program : database.rows(PROGRAMS)) {
+      String title = "the " + program.get(0) + " " + program.get(1);
+      all.add(new Definition(title, readProgram(program.get(0), program.get(1)), false));
+    }
+    for (List<String> view : database.rows(VIEWS)) {
+      all.add(new Definition("the view " + view.get(0), view.get(1), view.get(2).equals("YES")));
+    }
+    for (List<String> column : database.rows(SEQUENCE_DEFAULTS)) {
+      all.add(new Definition("the default of the column " + column.get(0), column.get(1), false));
+    }
+    return all;
+  }
+
+  /**
+   * Returns the statement that created a trigger or routine. MySQL's information schema has the
+   * body too, but without the escapes of its strings.
+   */
+  private String readProgram(String kind, String name) throws SQLException {
+    try {
+      return MysqlClone.withoutDefiner(MysqlClone.show(database, kind, name).get(2));
+    } catch (SQLException failure) {
+      if (!UNREADABLE.contains(failure.getErrorCode())) {
+        throw failure;
+      }
+      return "";
+    }
   }
 
   /** Notes the kinds of definition that the server does not list for this user. */

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -80,30 +81,35 @@ final class MysqlNames {
     this.renames = renames;
   }
 
-  /**
-   * Returns names that also treat the qualifiers in a stored definition as possible databases. The
-   * server hides a database in which the user has no privilege, but a view, trigger or routine
-   * reaches that database with the privileges of its definer.
-   */
+  /** Returns names that also know the given databases, which the server may hide from the user. */
+  MysqlNames withDatabases(Collection<String> others) {
+    Set<String> all = new HashSet<>(databases);
+    others.stream()
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .filter(name -> !name.isEmpty() && !SYSTEM_SCHEMAS.contains(name))
+        .forEach(all::add);
+    return new MysqlNames(all, renames);
+  }
+
+  /** Returns names that also treat each qualifier that may be a database as one. */
   MysqlNames withQualifiersOf(String definition) {
     Tokens tokens = new Tokens(definition, Tokens.Syntax.MYSQL_NAMES);
     Set<String> qualifiers = new HashSet<>();
     Set<String> rowVariables = new HashSet<>(Set.of("new", "old"));
     for (int index = 0; index < tokens.size(); index++) {
+      String name = name(tokens, index);
       if (tokens.is(index + 1, ".")) {
         // Digits after the dot are the fraction of a number.
-        if (!tokens.at(index + 2).matches("\\d+(e\\d*)?")) {
-          qualifiers.add(name(tokens, index));
+        boolean isOther =
+            rowVariables.contains(name) || tokens.at(index + 2).matches("\\d+(e\\d*)?");
+        if (!isOther || BEFORE_TABLES.contains(tokens.at(index - 1)) || tokens.is(index + 3, "(")) {
+          qualifiers.add(name);
         }
       } else if (tokens.at(index - 1).matches("declare|for")) {
-        rowVariables.add(name(tokens, index));
+        rowVariables.add(name);
       }
     }
-    qualifiers.removeAll(rowVariables);
-    qualifiers.removeAll(SYSTEM_SCHEMAS);
-    qualifiers.remove("");
-    qualifiers.addAll(databases);
-    return new MysqlNames(qualifiers, renames);
+    return withDatabases(qualifiers);
   }
 
   /** Returns the statement to send, or rejects one that could change another database. */
@@ -177,7 +183,8 @@ final class MysqlNames {
           boolean query =
               enclosing(tokens, index).stream()
                   .anyMatch(at -> tokens.at(at).matches("select|show"));
-          (query && !tokens.is(index + 3, "(") ? reads : writes).accept(name);
+          boolean changes = tokens.is(index + 3, "(") || advancesSequence(tokens, index);
+          (query && !changes ? reads : writes).accept(name);
         }
       } else if (dynamic && tokens.isString(index)) {
         String text = tokens.at(index);
@@ -188,6 +195,11 @@ final class MysqlNames {
       }
     }
     return tokens.rewritten();
+  }
+
+  private static boolean advancesSequence(Tokens tokens, int index) {
+    return (tokens.at(index - 2).matches("nextval|setval") && tokens.is(index - 1, "("))
+        || (tokens.is(index - 3, "next") && tokens.is(index - 1, "for"));
   }
 
   /** Returns whether the text runs SQL that it has in a string. */
@@ -243,7 +255,7 @@ final class MysqlNames {
       }
       boolean function =
           (word.matches("replace|insert|truncate") && tokens.is(at + 1, "("))
-              || (word.equals("from") && isInFunctionWithFrom(tokens, at));
+              || (word.matches("from|for") && isInFunctionWithFrom(tokens, at));
       if (BEFORE_TABLES.contains(word) && !function) {
         return condition && word.endsWith("join");
       }
@@ -254,7 +266,9 @@ final class MysqlNames {
     return false;
   }
 
-  /** Returns whether a token is directly within a function whose arguments FROM can separate. */
+  /**
+   * Returns whether a token is directly within a function whose arguments FROM or FOR separates.
+   */
   private static boolean isInFunctionWithFrom(Tokens tokens, int index) {
     return enclosing(tokens, index).stream()
         .filter(at -> tokens.is(at, "("))

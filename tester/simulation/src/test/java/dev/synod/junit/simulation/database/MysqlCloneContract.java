@@ -5,10 +5,10 @@ import static dev.synod.junit.simulation.database.Jdbc.script;
 import static dev.synod.junit.simulation.database.Jdbc.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
-import dev.synod.junit.jdbc.clone.DatabaseLinks;
 import dev.synod.junit.jdbc.mysql.MysqlLinks;
 import dev.synod.junit.jdbc.server.Control;
 import java.sql.Connection;
@@ -235,7 +235,10 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     for (String link :
         List.of(
             "trigger far after insert on item for each row delete from unseen.item",
+            "trigger far after insert on item for each row begin declare unseen int;"
+                + " set @text = 'it''s'; delete from unseen.item; set @text = 'x'; end",
             "view far as select n from unseen.item",
+            "view far as select 'it''s' as text, n from unseen.item where n <> 'x'",
             "view far as select unseen.f() as n")) {
       script(root, "create " + link);
       assertThatThrownBy(() -> simulate(source, insert), link)
@@ -243,6 +246,45 @@ abstract class MysqlCloneContract extends ServerCloneContract {
       script(root, link.replaceFirst("(\\w+ far).*", "drop $1"));
     }
     assertThat(column(unseen, ROWS)).containsExactly("1");
+  }
+
+  @Test
+  void aQualifierThatIsNoKnownDatabaseGetsACaveat() throws SQLException {
+    database("old", "create table item (n int) engine = MyISAM");
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("unsure", false), "unsure", PASSWORD);
+    DataSource root =
+        database(
+            "unsure",
+            ITEM,
+            "create procedure own() delete i.* from item i",
+            "create trigger far after delete on item for each row delete from old.item");
+    DatabaseContract.Use insert = database -> script(database, ROW);
+
+    assertThat(simulate(source, insert))
+        .anyMatch(caveat -> caveat.contains("the trigger far, in which old may name a hidden"));
+
+    script(root, "drop database old", "revoke process on *.* from unsure@'127.0.0.1'");
+    assertThatThrownBy(() -> simulate(source, insert))
+        .hasMessageContaining("the trigger far, which refers to old");
+  }
+
+  @Test
+  void aSequenceOfAnotherDatabaseIsALink() throws SQLException {
+    assumeTrue(isMariadb(), "MySQL has no sequences");
+    database("num$bers", "create sequence ids");
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("drawer", false), "drawer", PASSWORD);
+    String trigger = "create trigger %s before insert on item for each row set new.n = (select %s)";
+    database(
+        "drawer",
+        ITEM,
+        "create table numbered (n int default nextval(num$bers.ids))",
+        trigger.formatted("called", "nextval(num$bers.ids)"),
+        trigger.formatted("standard", "next value for num$bers.ids"));
+
+    assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+        .hasMessageContainingAll("column numbered.n", "trigger called", "trigger standard");
   }
 
   @Test
@@ -267,12 +309,10 @@ abstract class MysqlCloneContract extends ServerCloneContract {
 
     script(root, "revoke process on *.* from up$per@'127.0.0.1'");
     try (Connection connection = source.getConnection()) {
-      DatabaseLinks links = MysqlLinks.find(new Control(connection));
-      // Some versions of MySQL show InnoDB's foreign keys without the privilege.
-      assertThat(links.found().isEmpty() ? links.unchecked() : links.found())
+      assertThat(MysqlLinks.find(new Control(connection)).unchecked())
           .singleElement()
           .asString()
-          .contains("foreign key");
+          .contains("a foreign key", "PROCESS privilege");
     }
     script(root, "grant all on below.* to up$per@'127.0.0.1'");
     assertThatThrownBy(() -> simulate(source, insert)).hasMessageContaining("below.child");

@@ -26,6 +26,7 @@ public final class VirtualHost implements Host {
   private final List<Throwable> failures = new ArrayList<>();
   private final List<String> reports = new CopyOnWriteArrayList<>();
   private final Condition ended = lock.newCondition();
+  private @Nullable Fiber main;
   private @Nullable Fiber running;
   private long now;
   private boolean over;
@@ -48,12 +49,11 @@ public final class VirtualHost implements Host {
   public void run(Work work) {
     lock.lock();
     try {
-      Fiber main = fiber("main", work);
+      main = fiber("main", work);
       next();
-      while (!main.ended && !over) {
+      while (!over) {
         ended.awaitUninterruptibly();
       }
-      over = true;
       if (!failures.isEmpty()) {
         throw new AssertionError("a thread of the host failed", failures.get(0));
       }
@@ -166,6 +166,8 @@ public final class VirtualHost implements Host {
         failures.add(failure);
       }
       fiber.ended = true;
+      // The run ends before the next hand-over, so that no thread races with the test's assertions.
+      over |= fiber == main;
       fibers.remove(fiber);
       ended.signalAll();
       next();

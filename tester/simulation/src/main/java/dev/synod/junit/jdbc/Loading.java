@@ -91,7 +91,7 @@ final class Loading {
 
   private static void loadMysql(Control control, Map<String, List<String>> inserts)
       throws SQLException {
-    MysqlData.acceptStoredRows(control, control.value("select version()").contains("MariaDB"));
+    MysqlData.acceptStoredRows(control, Product.isMariadb(control));
     Set<String> versioned = MysqlHistory.of(control).keySet();
     MysqlTriggers triggers = new MysqlTriggers(control);
     triggers.repair(table -> true);

@@ -339,7 +339,7 @@ final class WatchedDatabase {
     return switch (product()) {
       case POSTGRESQL -> "PostgreSQL";
       case H2 -> "H2";
-      case MYSQL -> side().value("select version()").contains("MariaDB") ? "MariaDB" : "MySQL";
+      case MYSQL -> Product.isMariadb(side()) ? "MariaDB" : "MySQL";
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.synod.junit.jdbc.mysql;
 
 import dev.synod.junit.jdbc.server.Control;
+import dev.synod.junit.jdbc.server.Product;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record InnodbDictionary(List<String> databases, List<String> cascades) {
 
   /** Reads the dictionary, or returns nothing if the user lacks the PROCESS privilege. */
   static Optional<InnodbDictionary> read(Control database) throws SQLException {
-    boolean mariadb = MysqlClone.isMariadb(database);
+    boolean mariadb = Product.isMariadb(database);
     String views = "information_schema." + (mariadb ? "innodb_sys_" : "innodb_");
     try {
       List<String> directories =

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,39 +28,11 @@ import org.jspecify.annotations.Nullable;
 public final class MysqlClone implements Clone {
 
   private static final int DATABASE_ACCESS_DENIED = 1044;
-  private static final String LOCAL_ENGINES =
-      "(?i)InnoDB|MyISAM|Aria|MEMORY|CSV|ARCHIVE|BLACKHOLE|RocksDB";
-
-  /**
-   * Matches the {@code DEFINER} clause, which a copy omits. A definer may have no privileges on the
-   * clone, and only an administrator can name one.
-   */
-  private static final Pattern DEFINER =
-      Pattern.compile(" DEFINER=([`\"])(?:(?!\\1).|\\1\\1)*+\\1(@\\1.*?\\1)?");
-
-  private static final String TABLES =
-      """
-      select table_name, table_type, engine from information_schema.tables
-      where table_schema = database() and table_type <> 'TEMPORARY'
-      order by table_type <> 'SEQUENCE', 1
-      """;
-
-  private static final String ROUTINES =
-      """
-      select lower(routine_type), routine_name from information_schema.routines
-      where routine_schema = database() order by 1, 2
-      """;
 
   private static final String HIDDEN_ROUTINES =
       """
       select 1 from information_schema.routines
       where routine_schema = database() and routine_definition is null
-      """;
-
-  private static final String TRIGGERS =
-      """
-      select trigger_name from information_schema.triggers where trigger_schema = database()
-      order by action_order
       """;
 
   private static final String UNUSED =
@@ -101,7 +72,7 @@ public final class MysqlClone implements Clone {
   public List<String> create(DataSource source, String original) throws SQLException {
     Control from = new Control(login.connect(original));
     owner = from;
-    boolean mariadb = isMariadb(from);
+    boolean mariadb = Product.isMariadb(from);
     prepare(from, mariadb);
     from.checkSize(Product.MYSQL.tables(from));
     dropAbandoned(from);
@@ -184,7 +155,7 @@ public final class MysqlClone implements Clone {
    * reveal the routines that another user has defined.
    */
   private static String routineGrant(Control control) throws SQLException {
-    String privilege = isMariadb(control) ? "SELECT ON mysql.proc" : "SHOW_ROUTINE ON *.*";
+    String privilege = Product.isMariadb(control) ? "SELECT ON mysql.proc" : "SHOW_ROUTINE ON *.*";
     return "GRANT " + privilege + " TO " + account(control);
   }
 
@@ -196,52 +167,32 @@ public final class MysqlClone implements Clone {
         + MysqlData.quote(account.substring(at + 1));
   }
 
-  static boolean isMariadb(Control control) throws SQLException {
-    return control.value("select version()").contains("MariaDB");
-  }
-
-  /** Returns the tables whose engine may store their rows outside the database. */
-  static List<String> findLinkedTables(Control database) throws SQLException {
-    return database.rows(TABLES).stream()
-        .filter(table -> !table.get(1).equals("VIEW") && !table.get(2).matches(LOCAL_ENGINES))
-        .map(table -> "the %s table %s".formatted(table.get(2), table.get(0)))
-        .toList();
-  }
-
   private void copy(Control from, Control to) throws SQLException {
-    List<String> linked = findLinkedTables(from);
-    if (!linked.isEmpty()) {
-      throw Disposable.refusal(login, linked.getFirst() + " may be stored elsewhere");
+    List<MysqlCatalog.Table> tables = MysqlCatalog.tables(from);
+    for (MysqlCatalog.Table table : tables) {
+      if (table.isLinked()) {
+        throw Disposable.refusal(login, table.title() + " may be stored elsewhere");
+      }
     }
     histories = MysqlHistory.of(from);
     List<List<String>> views = new ArrayList<>();
-    for (List<String> table : from.rows(TABLES)) {
-      if (table.get(1).equals("VIEW")) {
-        views.add(show(from, "view", table.get(0)));
+    for (MysqlCatalog.Table table : tables) {
+      if (table.isView()) {
+        views.add(MysqlCatalog.showCreate(from, "view", table.name()));
       } else {
-        copyTable(from, to, table.get(0), table.get(1).equals("SEQUENCE"));
+        copyTable(from, to, table.name(), table.isSequence());
       }
     }
-    for (List<String> routine : from.rows(ROUTINES)) {
-      copyProgram(from, to, routine.get(0), routine.get(1));
-    }
-    for (String trigger : from.column(TRIGGERS)) {
-      copyProgram(from, to, "trigger", trigger);
+    for (MysqlCatalog.Program program : MysqlCatalog.programs(from)) {
+      copyProgram(from, to, program);
     }
     copyViews(to, views);
   }
 
-  static String withoutDefiner(String definition) {
-    return DEFINER.matcher(definition).replaceFirst("");
-  }
-
-  static List<String> show(Control from, String kind, String object) throws SQLException {
-    return from.rows("show create " + kind + " " + MysqlData.quote(object)).getFirst();
-  }
-
   private void copyTable(Control from, Control to, String table, boolean sequence)
       throws SQLException {
-    String definition = show(from, sequence ? "sequence" : "table", table).get(1);
+    String definition =
+        MysqlCatalog.showCreate(from, sequence ? "sequence" : "table", table).get(1);
     // The files of the clone must not take the place of the original's.
     definition = definition.replaceAll(" (DATA|INDEX) DIRECTORY ?= ?'[^']+'", "");
     to.execute(confine("the table " + table, definition));
@@ -253,10 +204,10 @@ public final class MysqlClone implements Clone {
     }
   }
 
-  private void copyProgram(Control from, Control to, String kind, String program)
+  private void copyProgram(Control from, Control to, MysqlCatalog.Program program)
       throws SQLException {
-    List<String> row = show(from, kind, program);
-    String what = "the " + kind + " " + program;
+    List<String> row = MysqlCatalog.showCreate(from, program.kind(), program.name());
+    String what = program.title();
     if (row.get(2).isEmpty()) {
       throw new SQLException(
           "the user %s may not read %s (an administrator can allow it with: %s;)"
@@ -266,7 +217,7 @@ public final class MysqlClone implements Clone {
       caveats.add("whether the dynamic SQL of " + what + " stays within the clone");
     }
     to.update("set sql_mode = ?, collation_connection = ?", row.get(1), row.get(4));
-    to.execute(confine(what, withoutDefiner(row.get(2))));
+    to.execute(confine(what, MysqlCatalog.withoutDefiner(row.get(2))));
   }
 
   /** Repeats failed views for as long as others succeed, which sorts them by dependency. */
@@ -275,7 +226,8 @@ public final class MysqlClone implements Clone {
     for (int failures = 0; !pending.isEmpty(); ) {
       List<String> view = pending.remove();
       int known = caveats.size();
-      String definition = confine("the view " + view.get(0), withoutDefiner(view.get(1)));
+      String definition =
+          confine("the view " + view.get(0), MysqlCatalog.withoutDefiner(view.get(1)));
       if (caveats.size() > known) {
         // It reads another database. With this algorithm, nothing can be written through it.
         definition = definition.replaceFirst("ALGORITHM=\\w+", "ALGORITHM=TEMPTABLE");

@@ -6,6 +6,7 @@ import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Engine;
 import dev.synod.junit.jdbc.server.Markers;
+import dev.synod.junit.jdbc.server.Product;
 import dev.synod.junit.jdbc.server.Session;
 import dev.synod.junit.jdbc.statement.Sql;
 import java.sql.SQLException;
@@ -82,7 +83,7 @@ public final class MysqlEngine implements Engine {
         new MysqlNames(
             control, Map.of(original.toLowerCase(Locale.ROOT), control.value("select database()")));
     this.control = control;
-    this.mariadb = control.value("select version()").contains("MariaDB");
+    this.mariadb = Product.isMariadb(control);
     this.connectorJ = control.connection().getMetaData().getDriverName().startsWith("MySQL");
     this.locks = new MysqlLocks(control, mariadb);
     this.data = new MysqlData(control, markers, mariadb, start);

@@ -27,15 +27,6 @@ public final class MysqlLinks {
    */
   private record Definition(String title, String text, boolean updatable) {}
 
-  private static final String PROGRAMS =
-      """
-      select 'trigger', trigger_name from information_schema.triggers
-      where trigger_schema = database()
-      union all
-      select lower(routine_type), routine_name from information_schema.routines
-      where routine_schema = database()
-      """;
-
   private static final String VIEWS =
       """
       select table_name, view_definition, is_updatable from information_schema.views
@@ -79,7 +70,9 @@ public final class MysqlLinks {
    */
   public static DatabaseLinks find(Control database) throws SQLException {
     MysqlLinks links = new MysqlLinks(database);
-    links.found.addAll(MysqlClone.findLinkedTables(database));
+    MysqlCatalog.tables(database).stream()
+        .filter(MysqlCatalog.Table::isLinked)
+        .forEach(table -> links.found.add(table.title()));
     Optional<InnodbDictionary> dictionary = InnodbDictionary.read(database);
     links.checkForeignKeys(dictionary);
     links.checkDefinitions(dictionary);
@@ -110,10 +103,10 @@ public final class MysqlLinks {
         new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own))
             .withDatabases(dictionary.map(InnodbDictionary::databases).orElse(List.of()));
     for (Definition each : definitions()) {
-      MysqlNames possible = names.withQualifiersOf(each.text());
-      Set<String> linked = writtenBy(each, dictionary.isPresent() ? names : possible);
+      Set<String> possible = writtenBy(each, names.withQualifiersOf(each.text()));
+      Set<String> linked = dictionary.isPresent() ? writtenBy(each, names) : possible;
       linked.forEach(other -> found.add(each.title() + ", which refers to " + other));
-      for (String qualifier : writtenBy(each, possible)) {
+      for (String qualifier : possible) {
         hidden.add(each.title() + ", in which " + qualifier + " may name a hidden database,");
       }
       if (each.text().isEmpty()) {
@@ -133,9 +126,8 @@ public final class MysqlLinks {
 
   private List<Definition> definitions() throws SQLException {
     List<Definition> all = new ArrayList<>();
-    for (List<String> program : database.rows(PROGRAMS)) {
-      String title = "the " + program.get(0) + " " + program.get(1);
-      all.add(new Definition(title, readProgram(program.get(0), program.get(1)), false));
+    for (MysqlCatalog.Program program : MysqlCatalog.programs(database)) {
+      all.add(new Definition(program.title(), readProgram(program), false));
     }
     for (List<String> view : database.rows(VIEWS)) {
       all.add(new Definition("the view " + view.get(0), view.get(1), view.get(2).equals("YES")));
@@ -150,9 +142,10 @@ public final class MysqlLinks {
    * Returns the statement that created a trigger or routine. MySQL's information schema has the
    * body too, but without the escapes of its strings.
    */
-  private String readProgram(String kind, String name) throws SQLException {
+  private String readProgram(MysqlCatalog.Program program) throws SQLException {
     try {
-      return MysqlClone.withoutDefiner(MysqlClone.show(database, kind, name).get(2));
+      return MysqlCatalog.withoutDefiner(
+          MysqlCatalog.showCreate(database, program.kind(), program.name()).get(2));
     } catch (SQLException failure) {
       if (!UNREADABLE.contains(failure.getErrorCode())) {
         throw failure;

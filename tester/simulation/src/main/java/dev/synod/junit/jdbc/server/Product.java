@@ -79,6 +79,11 @@ public enum Product {
     };
   }
 
+  /** Returns whether a server of the product {@link #MYSQL} is MariaDB. */
+  public static boolean isMariadb(Control control) throws SQLException {
+    return control.value("select version()").contains("MariaDB");
+  }
+
   /** Returns the server and the name of a connection's database. */
   Identity identify(Control control) throws SQLException {
     List<String> row = control.rows(identity).getFirst();

@@ -9,10 +9,8 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -31,33 +29,6 @@ final class MysqlNames {
 
   private static final Set<String> SYSTEM_SCHEMAS =
       Set.of("information_schema", "performance_schema", "sys");
-
-  private static final List<String> BEFORE_TABLES =
-      List.of(
-          "from",
-          "join",
-          "straight_join",
-          "into",
-          "update",
-          "delete",
-          "insert",
-          "replace",
-          "using",
-          "table",
-          "tables",
-          "truncate",
-          "call",
-          "references",
-          "for",
-          "nextval",
-          "lastval",
-          "setval",
-          "create",
-          "alter",
-          "drop",
-          "rename");
-  private static final List<String> BEFORE_COLUMNS =
-      List.of("select", "where", "set", "by", "having", "values", "returning", "when");
 
   private final Set<String> databases;
   private final Map<String, String> renames;
@@ -94,22 +65,13 @@ final class MysqlNames {
   /** Returns names that also treat each qualifier that may be a database as one. */
   MysqlNames withQualifiersOf(String definition) {
     Tokens tokens = new Tokens(definition, Tokens.Syntax.MYSQL_NAMES);
-    Set<String> qualifiers = new HashSet<>();
-    Set<String> rowVariables = new HashSet<>(Set.of("new", "old"));
-    for (int index = 0; index < tokens.size(); index++) {
-      String name = name(tokens, index);
-      if (tokens.is(index + 1, ".")) {
-        // Digits after the dot are the fraction of a number.
-        boolean isOther =
-            rowVariables.contains(name) || tokens.at(index + 2).matches("\\d+(e\\d*)?");
-        if (!isOther || BEFORE_TABLES.contains(tokens.at(index - 1)) || tokens.is(index + 3, "(")) {
-          qualifiers.add(name);
-        }
-      } else if (tokens.at(index - 1).matches("declare|for")) {
-        rowVariables.add(name);
-      }
-    }
-    return withDatabases(qualifiers);
+    return withDatabases(
+        IntStream.range(0, tokens.size())
+            .filter(at -> tokens.is(at + 1, "."))
+            .filter(at ->
+                hasDatabaseForm(tokens, at) || !MysqlClauses.isExpressionOfDefinition(tokens, at))
+            .mapToObj(at -> name(tokens, at))
+            .toList());
   }
 
   /** Returns the statement to send, or rejects one that could change another database. */
@@ -180,11 +142,9 @@ final class MysqlNames {
         if (replacement != null) {
           tokens.replace(index, MysqlData.quote(replacement));
         } else {
-          boolean query =
-              enclosing(tokens, index).stream()
-                  .anyMatch(at -> tokens.at(at).matches("select|show"));
-          boolean changes = tokens.is(index + 3, "(") || advancesSequence(tokens, index);
-          (query && !changes ? reads : writes).accept(name);
+          boolean changes =
+              tokens.is(index + 3, "(") || MysqlClauses.isAdvancedSequence(tokens, index);
+          (MysqlClauses.isInQuery(tokens, index) && !changes ? reads : writes).accept(name);
         }
       } else if (dynamic && tokens.isString(index)) {
         String text = tokens.at(index);
@@ -195,11 +155,6 @@ final class MysqlNames {
       }
     }
     return tokens.rewritten();
-  }
-
-  private static boolean advancesSequence(Tokens tokens, int index) {
-    return (tokens.at(index - 2).matches("nextval|setval") && tokens.is(index - 1, "("))
-        || (tokens.is(index - 3, "next") && tokens.is(index - 1, "for"));
   }
 
   /** Returns whether the text runs SQL that it has in a string. */
@@ -230,68 +185,24 @@ final class MysqlNames {
       }
       return tokens.at(before).matches("use|database|schema");
     }
-    if (tokens.is(index + 3, ".") || tokens.is(index + 3, "(")) {
+    if (hasDatabaseForm(tokens, index)) {
       return true;
     }
-    // In shop.id, shop can also be a table or an alias, if the statement introduces one.
+    // In shop.id, shop can also be a table, an alias or a variable, if the text introduces one.
     String name = name(tokens, index);
     boolean introduced =
         IntStream.range(0, tokens.size())
             .anyMatch(at -> name(tokens, at).equals(name) && !tokens.is(at + 1, "."));
-    return !(introduced && isColumn(tokens, index));
-  }
-
-  /**
-   * Returns whether the nearest clause takes expressions. In doubt it does not, which is the safe
-   * side.
-   */
-  private static boolean isColumn(Tokens tokens, int index) {
-    boolean condition = false;
-    int comma = -1;
-    for (int at : enclosing(tokens, index)) {
-      String word = tokens.is(at - 1, ".") ? "" : tokens.at(at);
-      if (BEFORE_COLUMNS.contains(word) || (word.equals("update") && tokens.is(at - 1, "key"))) {
-        return true;
-      }
-      boolean function =
-          (word.matches("replace|insert|truncate") && tokens.is(at + 1, "("))
-              || (word.matches("from|for") && isInFunctionWithFrom(tokens, at));
-      if (BEFORE_TABLES.contains(word) && !function) {
-        return condition && word.endsWith("join");
-      }
-      // A comma ends a join condition, unless it is within parentheses.
-      comma = word.equals(",") ? at : word.equals("(") ? -1 : comma;
-      condition |= word.equals("on") && comma < 0;
+    if (MysqlClauses.createsProgram(tokens)) {
+      return !((introduced || name.matches("new|old"))
+          && MysqlClauses.isExpressionOfDefinition(tokens, index));
     }
-    return false;
+    return !(introduced && MysqlClauses.isColumn(tokens, index));
   }
 
-  /**
-   * Returns whether a token is directly within a function whose arguments FROM or FOR separates.
-   */
-  private static boolean isInFunctionWithFrom(Tokens tokens, int index) {
-    return enclosing(tokens, index).stream()
-        .filter(at -> tokens.is(at, "("))
-        .limit(1)
-        .anyMatch(at -> tokens.at(at - 1).matches("extract|trim|substring|substr|mid"));
-  }
-
-  /**
-   * Returns the earlier tokens of a statement, nearest first, without those in closed parentheses.
-   */
-  private static List<Integer> enclosing(Tokens tokens, int index) {
-    List<Integer> found = new ArrayList<>();
-    int depth = 0;
-    for (int at = index - 1; at >= 0 && !tokens.is(at, ";"); at--) {
-      if (tokens.is(at, ")")) {
-        depth++;
-      } else if (depth == 0) {
-        found.add(at);
-      } else if (tokens.is(at, "(")) {
-        depth--;
-      }
-    }
-    return found;
+  /** Returns whether a qualifier starts a name of three parts, or the name of a called routine. */
+  private static boolean hasDatabaseForm(Tokens tokens, int index) {
+    return tokens.is(index + 3, ".") || tokens.is(index + 3, "(");
   }
 
   /** Returns a connection whose statements and changes of database are confined. */

@@ -258,15 +258,58 @@ abstract class MysqlCloneContract extends ServerCloneContract {
             "unsure",
             ITEM,
             "create procedure own() delete i.* from item i",
-            "create trigger far after delete on item for each row delete from old.item");
+            "create trigger far after delete on item for each row delete from old.item",
+            "create trigger listed after update on item for each row"
+                + " update (select 1) one, old.item set n = 2");
     DatabaseContract.Use insert = database -> script(database, ROW);
 
     assertThat(simulate(source, insert))
-        .anyMatch(caveat -> caveat.contains("the trigger far, in which old may name a hidden"));
+        .anyMatch(caveat -> caveat.contains("the trigger far, in which old may name a hidden"))
+        .anyMatch(caveat -> caveat.contains("the trigger listed, in which old may name a hidden"));
 
     script(root, "drop database old", "revoke process on *.* from unsure@'127.0.0.1'");
     assertThatThrownBy(() -> simulate(source, insert))
         .hasMessageContaining("the trigger far, which refers to old");
+  }
+
+  @Test
+  void theRowOfATriggerIsNotTheDatabaseOfTheSameName() throws SQLException {
+    DataSource namesake = database("new", ITEM, ROW);
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("rows_of", false), "rows_of", PASSWORD);
+    String trigger = "create trigger %s before insert on item for each row %s";
+    DataSource root = database("rows_of");
+    script(
+        source,
+        ITEM,
+        "create table log (n int, m int)",
+        "create procedure note(n int, m int) insert into log values (n, m)",
+        trigger.formatted("assigns", "set new.n = new.n + 0.5 - .5"),
+        trigger.formatted("calls", "call note(new.n, new.n)"),
+        trigger.formatted("tests", "if truncate(new.n, 0) < 0 then do new.n; end if"),
+        trigger.formatted("inserts", "insert into log value (1, new.n)"));
+    DatabaseContract.Use insert =
+        database -> {
+          script(database, ROW);
+          assertThat(column(database, "select m from log")).containsExactly("1", "1");
+        };
+    assertThat(simulate(source, insert)).singleElement().asString().contains("reset in place");
+    assertThat(simulate(root, insert)).noneMatch(caveat -> caveat.matches(".*(in place|cloned).*"));
+
+    for (String link :
+        List.of(
+            "update log, new.item set m = 2",
+            "update ignore (log, new.item) set m = 2",
+            "update log a join log b on case when new.n then 1 end, new.item set a.m = 2",
+            "update log ignore index for order by (primary), new.item set m = 2")) {
+      script(root, trigger.formatted("far", link));
+      assertThatThrownBy(() -> simulate(source, insert), link)
+          .hasMessageContaining("the trigger far, which refers to new");
+      assertThatThrownBy(() -> simulate(root, insert), link).hasMessageContaining("database new");
+      script(root, "drop trigger far");
+    }
+    assertThat(column(namesake, ROWS)).containsExactly("1");
+    script(root, "drop database new");
   }
 
   @Test
@@ -276,13 +319,16 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     DataSource source =
         new DriverManagerDataSource(createWithUser("drawer", false), "drawer", PASSWORD);
     String trigger = "create trigger %s before insert on item for each row set new.n = (select %s)";
-    database(
-        "drawer",
-        ITEM,
-        "create table numbered (n int default nextval(num$bers.ids))",
-        trigger.formatted("called", "nextval(num$bers.ids)"),
-        trigger.formatted("standard", "next value for num$bers.ids"));
+    DataSource root =
+        database(
+            "drawer",
+            ITEM,
+            trigger.formatted("called", "nextval(num$bers.ids)"),
+            trigger.formatted("standard", "next value for num$bers.ids"));
+    assertThatThrownBy(() -> simulate(root, database -> script(database, ROW)))
+        .hasMessageContainingAll("trigger called", "database num$bers");
 
+    script(root, "create table numbered (n int default nextval(num$bers.ids))");
     assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
         .hasMessageContainingAll("column numbered.n", "trigger called", "trigger standard");
   }

@@ -4,6 +4,7 @@ import dev.synod.junit.jdbc.server.Control;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Lists the objects of a MySQL or MariaDB database, and reads their definitions. */
@@ -82,6 +83,11 @@ final class MysqlCatalog {
 
   static List<String> showCreate(Control database, String kind, String object) throws SQLException {
     return database.rows("show create " + kind + " " + MysqlData.quote(object)).getFirst();
+  }
+
+  /** Returns the {@code DEFINER} clause with its leading space, or nothing if there is none. */
+  static String definerClause(String definition) {
+    return DEFINER.matcher(definition).results().findFirst().map(MatchResult::group).orElse("");
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.synod.junit.jdbc.mysql;
 
+import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Session;
 import java.sql.SQLException;
@@ -29,6 +30,13 @@ public final class MysqlTriggers {
           select table_name from information_schema.tables
           where table_schema = database() and table_type = 'SYSTEM VERSIONED')))
       order by action_order, trigger_name
+      """;
+
+  private static final String OF_OTHER_ACCOUNTS =
+      """
+      select trigger_name from information_schema.triggers
+      where trigger_schema = database()
+        and cast(definer as binary) <> cast(current_user() as binary)
       """;
 
   private static final String CREATE_JOURNAL =
@@ -73,11 +81,40 @@ public final class MysqlTriggers {
     triggers = control.rows(INSERT_TRIGGERS);
   }
 
-  /** Creates the journal table, if there are triggers to drop. */
+  /** Creates the journal table if there are triggers to drop, and checks that each can return. */
   public void open() throws SQLException {
-    if (!triggers.isEmpty()) {
-      control.execute(CREATE_JOURNAL);
+    if (triggers.isEmpty()) {
+      return;
     }
+    control.execute(CREATE_JOURNAL);
+    List<String> foreign = control.column(OF_OTHER_ACCOUNTS);
+    for (List<String> trigger : triggers) {
+      if (foreign.contains(trigger.getLast())) {
+        requireDefiner(trigger.getLast());
+      }
+    }
+  }
+
+  /**
+   * Tries the definer of a trigger on the journal table. A user may drop the trigger of another
+   * account, but needs further privileges, which differ by server and version, to create it again.
+   */
+  private void requireDefiner(String trigger) throws SQLException {
+    String definer =
+        MysqlCatalog.definerClause(MysqlCatalog.showCreate(control, "trigger", trigger).get(2));
+    try {
+      control.execute(
+          "create%s trigger %s before update on %2$s for each row do 0"
+              .formatted(definer, JOURNAL));
+    } catch (SQLException failure) {
+      throw new UncontrolledException(
+          ("A reset of the data drops the trigger %s and creates it again, but the database user"
+                  + " cannot create a trigger with%s. The trigger has not been dropped. Connect as"
+                  + " that account, or create the trigger as the user of the test")
+              .formatted(trigger, definer),
+          failure);
+    }
+    control.execute("drop trigger " + JOURNAL);
   }
 
   /** Returns the names of a table's insert triggers, in the order in which they fire. */

@@ -313,6 +313,38 @@ abstract class MysqlCloneContract extends ServerCloneContract {
   }
 
   @Test
+  void aResetKeepsATriggerThatTheUserCouldNotCreateAgain() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("keeper", false), "keeper", PASSWORD);
+    String trigger =
+        "create trigger twice before insert on item for each row set new.n = new.n * 2";
+    DataSource root = database("keeper", ITEM, trigger);
+    String triggers =
+        "select trigger_name from information_schema.triggers where trigger_schema = 'keeper'";
+    DatabaseContract.Use insert =
+        database -> {
+          script(database, ROW);
+          assertThat(column(database, ROWS)).containsExactly("2");
+        };
+
+    assertThatThrownBy(() -> simulate(source, insert))
+        .hasMessageContainingAll("trigger twice", "DEFINER=`root`", "has not been dropped");
+    assertThat(column(root, triggers)).containsExactly("twice");
+    assertThat(column(root, "show tables")).containsExactly("item");
+
+    script(source, "drop trigger twice", trigger);
+    simulate(source, insert);
+
+    System.setProperty(InPlace.PROPERTY, "keeper");
+    try {
+      simulate(root, insert);
+    } finally {
+      System.clearProperty(InPlace.PROPERTY);
+    }
+    assertThat(column(root, triggers)).containsExactly("twice");
+  }
+
+  @Test
   void aSequenceOfAnotherDatabaseIsALink() throws SQLException {
     assumeTrue(isMariadb(), "MySQL has no sequences");
     database("num$bers", "create sequence ids");

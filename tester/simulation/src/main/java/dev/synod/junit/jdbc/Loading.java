@@ -95,8 +95,8 @@ final class Loading {
     Set<String> versioned = MysqlHistory.of(control).keySet();
     MysqlTriggers triggers = new MysqlTriggers(control);
     triggers.repair(table -> true);
-    triggers.open();
     try {
+      triggers.open();
       for (Map.Entry<String, List<String>> table : inserts.entrySet()) {
         String name = table.getKey();
         triggers.without(

@@ -10,37 +10,35 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What InnoDB's dictionary says about the other databases of a server. Unlike the rest of the
- * information schema, the dictionary includes the databases in which the user has no privilege.
- *
- * @param databases the databases that have an InnoDB table
- * @param cascades the tables of other databases that a write to the current database cascades to
+ * Reads foreign keys from InnoDB's dictionary. Unlike the rest of the information schema, the
+ * dictionary includes the databases in which the user has no privilege.
  */
-record InnodbDictionary(List<String> databases, List<String> cascades) {
+final class InnodbDictionary {
 
   private static final int PRIVILEGE_MISSING = 1227;
 
   /** Matches a character that the name of a file or directory has as its hexadecimal code. */
   private static final Pattern ESCAPED = Pattern.compile("@([0-9a-f]{4})");
 
-  /** Reads the dictionary, or returns nothing if the user lacks the PROCESS privilege. */
-  static Optional<InnodbDictionary> read(Control database) throws SQLException {
+  private InnodbDictionary() {}
+
+  /**
+   * Returns the tables of other databases that a write to the current database cascades to, or
+   * nothing if the server requires the PROCESS privilege and the user lacks it.
+   */
+  static Optional<List<String>> findCascades(Control database) throws SQLException {
     boolean mariadb = Product.isMariadb(database);
     String views = "information_schema." + (mariadb ? "innodb_sys_" : "innodb_");
     try {
-      List<String> directories =
-          database.column("select distinct substring_index(name, '/', 1) from " + views + "tables");
       // The four lowest bits of the type stand for CASCADE and SET NULL, on delete and on update.
       List<List<String>> keys =
           database.rows("select for_name, ref_name from " + views + "foreign where type & 15 <> 0");
       Predicate<String> isOwn = ownTables(database, mariadb);
       return Optional.of(
-          new InnodbDictionary(
-              directories.stream().map(InnodbDictionary::unescape).toList(),
-              keys.stream()
-                  .filter(key -> !isOwn.test(key.get(0)) && isOwn.test(key.get(1)))
-                  .map(key -> unescape(key.get(0).replace('/', '.')))
-                  .toList()));
+          keys.stream()
+              .filter(key -> !isOwn.test(key.get(0)) && isOwn.test(key.get(1)))
+              .map(key -> unescape(key.get(0).replace('/', '.')))
+              .toList());
     } catch (SQLException failure) {
       if (failure.getErrorCode() != PRIVILEGE_MISSING) {
         throw failure;

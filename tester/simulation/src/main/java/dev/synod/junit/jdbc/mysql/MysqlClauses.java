@@ -22,14 +22,16 @@ final class MysqlClauses {
           "replace",
           "using",
           "table",
-          "tables",
-          "truncate",
           "call",
           "references",
           "create",
           "alter",
           "drop",
           "rename");
+
+  /** The words that precede tables, but are not reserved, and so can also name a column. */
+  private static final List<String> UNRESERVED = List.of("tables", "truncate", "handler");
+
   private static final List<String> BEFORE_COLUMNS =
       List.of("select", "where", "set", "having", "values", "returning");
 
@@ -42,6 +44,9 @@ final class MysqlClauses {
   static boolean isColumn(Tokens tokens, int index) {
     if (isSequence(tokens, index)) {
       return false;
+    }
+    if (qualifiesAllColumns(tokens, index)) {
+      return true;
     }
     boolean condition = false;
     boolean afterComma = false;
@@ -99,14 +104,15 @@ final class MysqlClauses {
 
   /** Returns whether a name is in a query, or in a subquery of another statement. */
   static boolean isInQuery(Tokens tokens, int index) {
-    return enclosing(tokens, index).stream().anyMatch(at -> tokens.at(at).matches("select|show"));
+    return enclosing(tokens, index).stream()
+        .anyMatch(at -> keyword(tokens, at).matches("select|show"));
   }
 
   /** Returns whether a name is that of a sequence whose state the statement changes. */
   static boolean isAdvancedSequence(Tokens tokens, int index) {
-    return isSequence(tokens, index)
-        && !tokens.is(index - 2, "lastval")
-        && !tokens.is(index - 3, "previous");
+    boolean reads = tokens.is(index - 2, "lastval") || tokens.is(index - 3, "previous");
+    boolean oracleSyntax = tokens.is(index + 3, ".") && tokens.name(index + 4).equals("nextval");
+    return oracleSyntax || (isSequence(tokens, index) && !reads);
   }
 
   private static boolean isSequence(Tokens tokens, int index) {
@@ -116,10 +122,21 @@ final class MysqlClauses {
 
   private static boolean introducesTables(Tokens tokens, int at) {
     String word = keyword(tokens, at);
-    boolean function =
-        (word.matches("replace|insert|truncate") && tokens.is(at + 1, "("))
-            || (word.equals("from") && isInFunctionWithFrom(tokens, at));
-    return BEFORE_TABLES.contains(word) && !function;
+    if (UNRESERVED.contains(word)) {
+      boolean beforeName = !tokens.name(at + 1).isEmpty() || tokens.at(at + 1).startsWith("\"");
+      return beforeName && !tokens.is(at + 1, "for");
+    }
+    return switch (word) {
+      case "replace", "insert" -> !tokens.is(at + 1, "(");
+      case "from" -> !isInFunctionWithFrom(tokens, at);
+      case "straight_join" -> !tokens.at(at - 1).matches("select|all|distinct(row)?|high_priority");
+      default -> BEFORE_TABLES.contains(word);
+    };
+  }
+
+  /** Returns whether a qualifier is that of {@code item.*}, outside a statement on privileges. */
+  private static boolean qualifiesAllColumns(Tokens tokens, int index) {
+    return tokens.is(index + 2, "*") && !tokens.is(index - 1, "on");
   }
 
   /** Returns whether a token is the last keyword of a header that could take a table. */
@@ -143,9 +160,9 @@ final class MysqlClauses {
         .anyMatch(at -> tokens.at(at - 1).matches("extract|trim|substring|substr|mid"));
   }
 
-  /** Returns the text of a token, or nothing after a dot, where a reserved word is a name. */
+  /** Returns the text of a token, or nothing where a reserved word names a column or variable. */
   private static String keyword(Tokens tokens, int at) {
-    return tokens.is(at - 1, ".") ? "" : tokens.at(at);
+    return tokens.at(at - 1).matches("[.@]") ? "" : tokens.at(at);
   }
 
   /**

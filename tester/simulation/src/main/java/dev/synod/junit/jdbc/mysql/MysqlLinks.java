@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -73,55 +73,43 @@ public final class MysqlLinks {
     MysqlCatalog.tables(database).stream()
         .filter(MysqlCatalog.Table::isLinked)
         .forEach(table -> links.found.add(table.title()));
-    Optional<InnodbDictionary> dictionary = InnodbDictionary.read(database);
-    links.checkForeignKeys(dictionary);
-    links.checkDefinitions(dictionary);
+    links.checkForeignKeys();
+    links.checkDefinitions();
     links.checkPrivileges();
     return new DatabaseLinks(
         List.copyOf(links.found),
         links.hidden.stream().map("whether %s wrote to another database"::formatted).toList());
   }
 
-  private void checkForeignKeys(Optional<InnodbDictionary> dictionary) throws SQLException {
+  private void checkForeignKeys() throws SQLException {
     List<String> children = new ArrayList<>(database.column(VISIBLE_CASCADES));
-    dictionary.ifPresentOrElse(
-        known -> children.addAll(known.cascades()),
-        () ->
-            hidden.add("a foreign key, which the user cannot see without the PROCESS privilege,"));
+    InnodbDictionary.findCascades(database)
+        .ifPresentOrElse(
+            children::addAll,
+            () ->
+                hidden.add(
+                    "a foreign key, which the user cannot see without the PROCESS privilege,"));
     children.forEach(child -> found.add("a cascading foreign key of the table " + child));
   }
 
   /**
    * Finds the definitions that write to another database. A definition has the privileges of its
-   * definer, so it also reaches databases that the user cannot list. A qualifier that is no known
-   * database may be an alias or a database without InnoDB tables, and gets a caveat. Without the
-   * dictionary, each such qualifier counts as a database.
+   * definer, so it also reaches databases that the user cannot list.
    */
-  private void checkDefinitions(Optional<InnodbDictionary> dictionary) throws SQLException {
+  private void checkDefinitions() throws SQLException {
     String own = database.value("select database()");
-    MysqlNames names =
-        new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own))
-            .withDatabases(dictionary.map(InnodbDictionary::databases).orElse(List.of()));
+    MysqlNames names = new MysqlNames(database, Map.of(own.toLowerCase(Locale.ROOT), own));
     for (Definition each : definitions()) {
-      Set<String> possible = writtenBy(each, names.withQualifiersOf(each.text()));
-      Set<String> linked = dictionary.isPresent() ? writtenBy(each, names) : possible;
-      linked.forEach(other -> found.add(each.title() + ", which refers to " + other));
-      for (String qualifier : possible) {
-        hidden.add(each.title() + ", in which " + qualifier + " may name a hidden database,");
-      }
+      Consumer<String> link = other -> found.add(each.title() + ", which refers to " + other);
+      names
+          .withDatabasesOf(each.text())
+          .rename(each.text(), link, each.updatable() ? link : read -> {});
       if (each.text().isEmpty()) {
         hidden.add(each.title() + ", which the user may not read,");
       } else if (MysqlNames.isDynamic(new Tokens(each.text(), Tokens.Syntax.MYSQL_NAMES))) {
         hidden.add("the dynamic SQL of " + each.title());
       }
     }
-  }
-
-  private static Set<String> writtenBy(Definition definition, MysqlNames names) {
-    Set<String> written = new LinkedHashSet<>();
-    names.rename(
-        definition.text(), written::add, definition.updatable() ? written::add : read -> {});
-    return written;
   }
 
   private List<Definition> definitions() throws SQLException {

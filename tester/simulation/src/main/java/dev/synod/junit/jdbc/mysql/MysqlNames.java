@@ -9,8 +9,8 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -52,26 +52,21 @@ final class MysqlNames {
     this.renames = renames;
   }
 
-  /** Returns names that also know the given databases, which the server may hide from the user. */
-  MysqlNames withDatabases(Collection<String> others) {
+  /**
+   * Returns names that also know the databases that a definition names, which the server may hide
+   * from the user.
+   */
+  MysqlNames withDatabasesOf(String definition) {
+    Tokens tokens = new Tokens(definition, Tokens.Syntax.MYSQL_NAMES);
     Set<String> all = new HashSet<>(databases);
-    others.stream()
-        .map(name -> name.toLowerCase(Locale.ROOT))
+    IntStream.range(0, tokens.size())
+        .filter(at -> tokens.is(at + 1, ".") && !tokens.at(at).matches("\\d+"))
+        .filter(
+            at -> hasDatabaseForm(tokens, at) || !MysqlClauses.isExpressionOfDefinition(tokens, at))
+        .mapToObj(at -> name(tokens, at))
         .filter(name -> !name.isEmpty() && !SYSTEM_SCHEMAS.contains(name))
         .forEach(all::add);
     return new MysqlNames(all, renames);
-  }
-
-  /** Returns names that also treat each qualifier that may be a database as one. */
-  MysqlNames withQualifiersOf(String definition) {
-    Tokens tokens = new Tokens(definition, Tokens.Syntax.MYSQL_NAMES);
-    return withDatabases(
-        IntStream.range(0, tokens.size())
-            .filter(at -> tokens.is(at + 1, "."))
-            .filter(at ->
-                hasDatabaseForm(tokens, at) || !MysqlClauses.isExpressionOfDefinition(tokens, at))
-            .mapToObj(at -> name(tokens, at))
-            .toList());
   }
 
   /** Returns the statement to send, or rejects one that could change another database. */
@@ -155,6 +150,18 @@ final class MysqlNames {
       }
     }
     return tokens.rewritten();
+  }
+
+  /** Returns the columns that a trigger names through NEW or OLD, in lower case. */
+  static List<String> rowColumns(String trigger) {
+    Tokens tokens = new Tokens(trigger, Tokens.Syntax.MYSQL_NAMES);
+    return IntStream.range(0, tokens.size())
+        .filter(at -> name(tokens, at).matches("new|old") && tokens.is(at + 1, "."))
+        .filter(at -> !tokens.at(at - 1).matches("[.@]") && !isDatabase(tokens, at))
+        .mapToObj(at -> name(tokens, at + 2))
+        .filter(column -> !column.isEmpty())
+        .distinct()
+        .toList();
   }
 
   /** Returns whether the text runs SQL that it has in a string. */

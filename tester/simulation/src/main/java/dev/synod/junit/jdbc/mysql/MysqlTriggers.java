@@ -5,7 +5,9 @@ import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Session;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -32,17 +34,10 @@ public final class MysqlTriggers {
       order by action_order, trigger_name
       """;
 
-  private static final String OF_OTHER_ACCOUNTS =
-      """
-      select trigger_name from information_schema.triggers
-      where trigger_schema = database()
-        and cast(definer as binary) <> cast(current_user() as binary)
-      """;
-
   private static final String CREATE_JOURNAL =
       """
       create table synod_simulation (place int primary key, table_name text, trigger_name text,
-        modes text, definition longtext) character set utf8mb4
+        modes text, definition longtext, collation_name text) character set utf8mb4
       """;
 
   private static final String HAS_JOURNAL =
@@ -51,7 +46,11 @@ public final class MysqlTriggers {
       where table_schema = database() and table_name = 'synod_simulation'
       """;
 
-  private record Trigger(String name, String modes, String definition) {}
+  private static final int UNKNOWN_COLUMN = 1054;
+  private static final int BINARY_LOG_NEEDS_SUPER = 1419;
+
+  /** A trigger, with the SQL mode and the collation of the session that created the trigger. */
+  private record Trigger(String name, String modes, String definition, String collation) {}
 
   private final Control control;
   private List<List<String>> triggers = List.of();
@@ -71,50 +70,83 @@ public final class MysqlTriggers {
     if (control.rows(HAS_JOURNAL).isEmpty()) {
       return;
     }
-    String journal = "select table_name, trigger_name, modes, definition from " + JOURNAL;
-    for (List<String> row : control.rows(journal + " order by place")) {
-      if (marked.test(row.get(0)) && !of(row.get(0)).contains(row.get(1))) {
-        create(new Trigger(row.get(1), row.get(2), row.get(3)));
+    for (List<String> row : control.rows("select * from " + JOURNAL + " order by place")) {
+      if (marked.test(row.get(1)) && !of(row.get(1)).contains(row.get(2))) {
+        // The journal of an earlier release has no column for the collation.
+        String collation = row.size() > 5 ? row.get(5) : sessionCollation();
+        create(new Trigger(row.get(2), row.get(3), row.get(4), collation));
       }
     }
     control.execute("drop table " + JOURNAL);
     triggers = control.rows(INSERT_TRIGGERS);
   }
 
-  /** Creates the journal table if there are triggers to drop, and checks that each can return. */
+  /**
+   * Creates the journal table if there are triggers, and rejects any that it could not recreate.
+   */
   public void open() throws SQLException {
     if (triggers.isEmpty()) {
       return;
     }
     control.execute(CREATE_JOURNAL);
-    List<String> foreign = control.column(OF_OTHER_ACCOUNTS);
-    for (List<String> trigger : triggers) {
-      if (foreign.contains(trigger.getLast())) {
-        requireDefiner(trigger.getLast());
+    Set<String> definers = new HashSet<>();
+    for (List<String> row : triggers) {
+      Trigger trigger = read(row.getLast());
+      requireColumns(row.getFirst(), trigger);
+      String definer = MysqlCatalog.definerClause(trigger.definition());
+      if (definers.add(definer)) {
+        requireDefiner(definer, trigger);
+      }
+    }
+  }
+
+  /** Rejects a trigger that has outlived a column of its table, as the server would. */
+  private void requireColumns(String table, Trigger trigger) throws SQLException {
+    for (String column : MysqlNames.rowColumns(trigger.definition())) {
+      try {
+        control.rows(
+            "select " + MysqlData.quote(column) + " from " + MysqlData.quote(table) + " limit 0");
+      } catch (SQLException failure) {
+        if (failure.getErrorCode() != UNKNOWN_COLUMN) {
+          throw failure;
+        }
+        String reason = "the table " + table + " has no column " + column;
+        throw new UncontrolledException(
+            refusal(trigger, reason, "Correct or drop the trigger"), failure);
       }
     }
   }
 
   /**
-   * Tries the definer of a trigger on the journal table. A user may drop the trigger of another
-   * account, but needs further privileges, which differ by server and version, to create it again.
+   * Tries a definer on the journal table. A user who may drop a trigger can need further
+   * privileges, which differ by server and version, to create the trigger again.
    */
-  private void requireDefiner(String trigger) throws SQLException {
-    String definer =
-        MysqlCatalog.definerClause(MysqlCatalog.showCreate(control, "trigger", trigger).get(2));
+  private void requireDefiner(String definer, Trigger trigger) throws SQLException {
     try {
       control.execute(
           "create%s trigger %s before update on %2$s for each row do 0"
               .formatted(definer, JOURNAL));
     } catch (SQLException failure) {
+      String remedy =
+          failure.getErrorCode() == BINARY_LOG_NEEDS_SUPER
+              ? "Connect as an administrator, or set log_bin_trust_function_creators on the server"
+              : "Connect as that account, or create the trigger as the user of the test";
       throw new UncontrolledException(
-          ("A reset of the data drops the trigger %s and creates it again, but the database user"
-                  + " cannot create a trigger with%s. The trigger has not been dropped. Connect as"
-                  + " that account, or create the trigger as the user of the test")
-              .formatted(trigger, definer),
+          refusal(trigger, "the database user cannot create a trigger with" + definer, remedy),
           failure);
     }
     control.execute("drop trigger " + JOURNAL);
+  }
+
+  private static String refusal(Trigger trigger, String reason, String remedy) {
+    return ("A reset of the data drops the trigger %s and creates it again, but %s. The trigger has"
+            + " not been dropped. %s")
+        .formatted(trigger.name(), reason, remedy);
+  }
+
+  private Trigger read(String name) throws SQLException {
+    List<String> row = MysqlCatalog.showCreate(control, "trigger", name);
+    return new Trigger(name, row.get(1), row.get(2), row.get(4));
   }
 
   /** Returns the names of a table's insert triggers, in the order in which they fire. */
@@ -128,15 +160,15 @@ public final class MysqlTriggers {
     try {
       // With the last one dropped first, the order is right wherever a kill interrupts this.
       for (String name : of(table).reversed()) {
-        List<String> row = control.rows("show create trigger " + MysqlData.quote(name)).getFirst();
-        Trigger trigger = new Trigger(name, row.get(1), row.get(2));
+        Trigger trigger = read(name);
         control.update(
-            "insert into " + JOURNAL + " values (?, ?, ?, ?, ?)",
+            "insert into " + JOURNAL + " values (?, ?, ?, ?, ?, ?)",
             triggers.indexOf(List.of(table, name)),
             table,
             name,
             trigger.modes(),
-            trigger.definition());
+            trigger.definition(),
+            trigger.collation());
         control.execute("drop trigger " + MysqlData.quote(name));
         dropped.addFirst(trigger);
       }
@@ -152,9 +184,24 @@ public final class MysqlTriggers {
   }
 
   private void create(Trigger trigger) throws SQLException {
-    control.execute("set sql_mode = '" + trigger.modes() + "'");
-    control.execute(trigger.definition());
-    control.execute("set sql_mode = '" + MysqlData.MODES + "'");
+    String settings = "set sql_mode = ?, collation_connection = ?";
+    String collation = sessionCollation();
+    control.update(settings, trigger.modes(), trigger.collation());
+    try {
+      control.execute(trigger.definition());
+    } catch (SQLException failure) {
+      throw new UncontrolledException(
+          ("The trigger %s was dropped for a reset of the data, and cannot be created again. The"
+                  + " table %s has the definitions of the dropped triggers")
+              .formatted(trigger.name(), JOURNAL),
+          failure);
+    } finally {
+      control.update(settings, MysqlData.MODES, collation);
+    }
+  }
+
+  private String sessionCollation() throws SQLException {
+    return control.value("select @@collation_connection");
   }
 
   /** Drops the journal, unless it has a trigger that could not be recreated. */

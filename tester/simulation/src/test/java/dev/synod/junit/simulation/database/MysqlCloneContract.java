@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
+import dev.synod.junit.jdbc.clone.DatabaseLinks;
 import dev.synod.junit.jdbc.mysql.MysqlLinks;
+import dev.synod.junit.jdbc.mysql.MysqlTriggers;
 import dev.synod.junit.jdbc.server.Control;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -249,27 +251,36 @@ abstract class MysqlCloneContract extends ServerCloneContract {
   }
 
   @Test
-  void aQualifierThatIsNoKnownDatabaseGetsACaveat() throws SQLException {
-    database("old", "create table item (n int) engine = MyISAM");
+  void theClauseDecidesWhetherAQualifierNamesAHiddenDatabase() throws SQLException {
+    database("far_off", "create table item (n int) engine = MyISAM");
     DataSource source =
         new DriverManagerDataSource(createWithUser("unsure", false), "unsure", PASSWORD);
+    String trigger = "create trigger %s after update on item for each row %s";
     DataSource root =
         database(
             "unsure",
             ITEM,
-            "create procedure own() delete i.* from item i",
-            "create trigger far after delete on item for each row delete from old.item",
-            "create trigger listed after update on item for each row"
-                + " update (select 1) one, old.item set n = 2");
+            "create table room (n int, tables int, `show` int)",
+            "create view joined as select straight_join i.n, r.tables from item i join room r",
+            trigger.formatted("aliased", "delete r.* from room r where r.n = old.n"),
+            trigger.formatted("variable", "set @from = new.n, @table = old.n"),
+            trigger.formatted(
+                "counted", "update room set tables = tables - new.n, n = 100. * (n)"));
     DatabaseContract.Use insert = database -> script(database, ROW);
+    assertThat(simulate(source, insert)).singleElement().asString().contains("reset in place");
 
-    assertThat(simulate(source, insert))
-        .anyMatch(caveat -> caveat.contains("the trigger far, in which old may name a hidden"))
-        .anyMatch(caveat -> caveat.contains("the trigger listed, in which old may name a hidden"));
-
-    script(root, "drop database old", "revoke process on *.* from unsure@'127.0.0.1'");
-    assertThatThrownBy(() -> simulate(source, insert))
-        .hasMessageContaining("the trigger far, which refers to old");
+    for (String link :
+        List.of(
+            "update (select 1) one, far_off.item set n = 2",
+            "if @show is null then delete from far_off.item; end if",
+            "update room a join room b on b.show = 1 join far_off.item f set f.n = 2")) {
+      script(root, trigger.formatted("far", link));
+      assertThatThrownBy(() -> simulate(source, insert), link)
+          .hasMessageContaining("the trigger far, which refers to far_off");
+      assertThatThrownBy(() -> simulate(root, insert), link)
+          .hasMessageContaining("database far_off");
+      script(root, "drop trigger far");
+    }
   }
 
   @Test
@@ -345,6 +356,60 @@ abstract class MysqlCloneContract extends ServerCloneContract {
   }
 
   @Test
+  void aResetKeepsATriggerThatHasOutlivedAColumn() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("outlived", false), "outlived", PASSWORD);
+    script(
+        source,
+        ITEM,
+        "create table unused (n int, gone int)",
+        "create trigger stale before insert on unused for each row set new.gone = 1",
+        "alter table unused drop column gone");
+
+    assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+        .hasMessageContainingAll("trigger stale", "unused has no column gone");
+
+    script(source, "drop trigger stale");
+    assertThat(simulate(source, database -> script(database, ROW))).isNotEmpty();
+  }
+
+  @Test
+  void aResetKeepsTheCollationOfATrigger() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("collated", false), "collated", PASSWORD);
+    script(
+        source,
+        ITEM,
+        "set collation_connection = utf8mb4_bin",
+        "create trigger compares before insert on item for each row set new.n = ('a' = 'A')");
+
+    simulate(source, database -> script(database, ROW));
+
+    script(source, "delete from item", ROW);
+    assertThat(column(source, ROWS)).containsExactly("0");
+  }
+
+  @Test
+  void aTriggerReturnsFromAJournalWithoutCollationsOrTheErrorNamesTheJournal() throws SQLException {
+    DataSource source =
+        database(
+            "journaled",
+            "create table synod_simulation (place int primary key, table_name text,"
+                + " trigger_name text, modes text, definition longtext)",
+            "insert into synod_simulation values (0, 'item', 'seven', '',"
+                + " 'create trigger seven before insert on item for each row set new.n = 7')");
+    try (Connection connection = source.getConnection()) {
+      MysqlTriggers triggers = new MysqlTriggers(new Control(connection));
+      assertThatThrownBy(() -> triggers.repair(table -> true))
+          .hasMessageContainingAll("trigger seven", "table synod_simulation has the definitions");
+      script(source, ITEM);
+      triggers.repair(table -> true);
+    }
+    script(source, ROW);
+    assertThat(column(source, ROWS)).containsExactly("7");
+  }
+
+  @Test
   void aSequenceOfAnotherDatabaseIsALink() throws SQLException {
     assumeTrue(isMariadb(), "MySQL has no sequences");
     database("num$bers", "create sequence ids");
@@ -359,6 +424,10 @@ abstract class MysqlCloneContract extends ServerCloneContract {
             trigger.formatted("standard", "next value for num$bers.ids"));
     assertThatThrownBy(() -> simulate(root, database -> script(database, ROW)))
         .hasMessageContainingAll("trigger called", "database num$bers");
+    String oracleSyntax = "select num$bers.ids.nextval";
+    assertThatThrownBy(
+            () -> simulate(database("oracle"), database -> column(database, oracleSyntax)))
+        .hasMessageContaining("may write to the database num$bers");
 
     script(root, "create table numbered (n int default nextval(num$bers.ids))");
     assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
@@ -387,10 +456,12 @@ abstract class MysqlCloneContract extends ServerCloneContract {
 
     script(root, "revoke process on *.* from up$per@'127.0.0.1'");
     try (Connection connection = source.getConnection()) {
-      assertThat(MysqlLinks.find(new Control(connection)).unchecked())
+      DatabaseLinks links = MysqlLinks.find(new Control(connection));
+      // MySQL shows the foreign keys of InnoDB's dictionary to every user.
+      assertThat(isMariadb() ? links.unchecked() : links.found())
           .singleElement()
           .asString()
-          .contains("a foreign key", "PROCESS privilege");
+          .contains("foreign key", isMariadb() ? "PROCESS privilege" : "below.child");
     }
     script(root, "grant all on below.* to up$per@'127.0.0.1'");
     assertThatThrownBy(() -> simulate(source, insert)).hasMessageContaining("below.child");

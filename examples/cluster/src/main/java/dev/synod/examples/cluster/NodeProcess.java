@@ -45,17 +45,20 @@ final class NodeProcess {
   static final int INTERNAL_ERROR = 70;
 
   private final Consensus consensus;
-  private final NodeId self;
   private final Codec codec;
+  private final PeerEncoder encoder;
   private final NodeDriver driver;
   private final Map<NodeId, PeerQueue> peers = new HashMap<>();
   private volatile Routes routes = new Routes(Map.of(), false);
-  private boolean hasReportedLargeMessage;
 
   private NodeProcess(Consensus consensus, NodeId self, Path journal) {
     this.consensus = consensus;
-    this.self = self;
     codec = consensus.codec();
+    encoder =
+        new PeerEncoder(
+            message -> codec.frame(new FromPeer(self.number(), message)),
+            System::nanoTime,
+            warning -> System.err.println(self + " " + warning));
     driver =
         new NodeDriver(
             consensus.createNode(self), new Journal(journal, codec), this::send, this::announce);
@@ -143,15 +146,7 @@ final class NodeProcess {
       return;
     }
     PeerQueue queue = peers.computeIfAbsent(send.to(), peer -> PeerQueue.start(() -> portOf(peer)));
-    try {
-      queue.offer(codec.frame(new FromPeer(self.number(), send.message())));
-    } catch (IllegalArgumentException tooLarge) {
-      // A lagging peer must not end this node with a batch of large values. A snapshot will follow.
-      if (!hasReportedLargeMessage) {
-        System.err.println(self + " drops messages that are too large: " + tooLarge.getMessage());
-      }
-      hasReportedLargeMessage = true;
-    }
+    encoder.encode(send).ifPresent(queue::offer);
   }
 
   private Optional<Integer> portOf(NodeId peer) {

@@ -6,6 +6,7 @@ import dev.synod.core.protocol.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -16,11 +17,14 @@ import java.util.function.LongSupplier;
  *
  * <p>A protocol retransmits the batch with each heartbeat, and encoding each copy would keep the
  * node's thread from serving clients. After a message that is too large, the same peer therefore
- * gets only smaller messages of that type, for ten times as long as the encoding took.
+ * gets only messages of that type with fewer entries, for ten times as long as the encoding took.
  */
 final class PeerEncoder {
 
   private static final int BACKOFF_FACTOR = 10;
+
+  /** Limits the backoff after a pause of the JVM, because a backoff also drops batches that fit. */
+  private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private record Stream(NodeId peer, Class<?> type) {}
 
@@ -56,8 +60,8 @@ final class PeerEncoder {
         warnings.accept("drops messages that are too large: " + tooLarge.getMessage());
       }
       long end = nanoTime.getAsLong();
-      backoffs.put(
-          stream, new Backoff(send.message().bytes(), end + BACKOFF_FACTOR * (end - start)));
+      long backoffNanos = Math.min(BACKOFF_FACTOR * (end - start), MAX_BACKOFF_NANOS);
+      backoffs.put(stream, new Backoff(send.message().bytes(), end + backoffNanos));
       return Optional.empty();
     }
   }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.core.protocol.Effect;
 import dev.synod.core.protocol.Message;
 import dev.synod.core.protocol.NodeId;
+import dev.synod.testing.Large;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@Large
 class PeerEncoderTest {
 
   private record Batch(int bytes, boolean fits) implements Message {}
@@ -21,6 +24,7 @@ class PeerEncoderTest {
 
   private final List<String> warnings = new ArrayList<>();
   private final PeerEncoder encoder = new PeerEncoder(this::frame, this::nanoTime, warnings::add);
+  private long encodingNanos = ENCODING_NANOS;
   private long nowNanos;
   private long wastedNanos;
 
@@ -30,8 +34,8 @@ class PeerEncoderTest {
 
   private byte[] frame(Message message) {
     if (message instanceof Batch batch && !batch.fits()) {
-      nowNanos += ENCODING_NANOS;
-      wastedNanos += ENCODING_NANOS;
+      nowNanos += encodingNanos;
+      wastedNanos += encodingNanos;
       throw new IllegalArgumentException("5 MB");
     }
     return new byte[1];
@@ -56,7 +60,17 @@ class PeerEncoderTest {
     assertThat(encoder.encode(new Effect.Send(LAGGING, new Batch(1, true)))).isPresent();
     assertThat(encoder.encode(new Effect.Send(CURRENT, new Batch(64, true)))).isPresent();
     assertThat(encoder.encode(new Effect.Send(LAGGING, new Batch(64, true)))).isEmpty();
+    assertThat(encoder.encode(new Effect.Send(LAGGING, new Batch(65, true)))).isEmpty();
     nowNanos += 10 * ENCODING_NANOS;
+    assertThat(encoder.encode(new Effect.Send(LAGGING, new Batch(64, true)))).isPresent();
+  }
+
+  @Test
+  void aPauseDuringTheEncodingDelaysBatchesThatFitByAtMostThreeSeconds() {
+    encodingNanos = TimeUnit.MINUTES.toNanos(1);
+    encoder.encode(new Effect.Send(LAGGING, new Batch(64, false)));
+
+    nowNanos += TimeUnit.SECONDS.toNanos(3);
     assertThat(encoder.encode(new Effect.Send(LAGGING, new Batch(64, true)))).isPresent();
   }
 }

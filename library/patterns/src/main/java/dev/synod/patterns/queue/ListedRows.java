@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -51,13 +52,13 @@ final class ListedRows implements SurveyRows {
     this.times = times;
   }
 
-  static TaskSurvey survey(TaskStore store, Times times) {
+  static TaskSurvey survey(TaskStore store, Supplier<Times> times) {
     return new Surveyor(
         new Source() {
           @Override
           public <T> T read(Work<T> work) {
             try {
-              return work.run(new ListedRows(store, times));
+              return work.run(new ListedRows(store, times.get()));
             } catch (SQLException failure) {
               throw new StoreException("could not survey the tasks", false, failure);
             }

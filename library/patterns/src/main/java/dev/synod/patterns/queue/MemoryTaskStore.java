@@ -301,7 +301,7 @@ public final class MemoryTaskStore implements TaskStore {
 
   @Override
   public TaskSurvey survey() {
-    return ListedRows.survey(this, new MemoryTimes(this));
+    return ListedRows.survey(this, () -> new MemoryTimes(this, now()));
   }
 
   @Override

@@ -3,8 +3,11 @@ package dev.synod.patterns.queue;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The times of a {@link MemoryTaskStore} for its survey. */
-record MemoryTimes(MemoryTaskStore store) implements ListedRows.Times {
+/**
+ * The times of a {@link MemoryTaskStore} for one call of its survey. All are measured from one
+ * instant, so that a pause between two readings cannot reorder the tasks.
+ */
+record MemoryTimes(MemoryTaskStore store, long now) implements ListedRows.Times {
 
   @Override
   public Optional<Duration> sinceClaim(StoredTask task) {
@@ -31,6 +34,6 @@ record MemoryTimes(MemoryTaskStore store) implements ListedRows.Times {
   }
 
   private Duration since(long time) {
-    return Duration.ofNanos(Math.max(0, store.now() - time));
+    return Duration.ofNanos(Math.max(0, now - time));
   }
 }

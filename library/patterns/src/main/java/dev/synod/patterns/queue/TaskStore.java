@@ -179,7 +179,7 @@ public interface TaskStore extends AutoCloseable {
    * many transactions, and does not know when a task was claimed.
    */
   default TaskSurvey survey() {
-    return ListedRows.survey(this, ListedRows.Times.UNKNOWN);
+    return ListedRows.survey(this, () -> ListedRows.Times.UNKNOWN);
   }
 
   /** Returns the names of the queues that have stored tasks, in ascending order. */

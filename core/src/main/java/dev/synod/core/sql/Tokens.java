@@ -20,10 +20,12 @@ public final class Tokens {
         "[\\p{L}_](?:[\\p{L}\\p{N}_]|\\$(?=\\w))*+"),
     /** PostgreSQL, where a dollar-quoted string is the body of a routine. */
     ROUTINE("--[^\\n]*+|\\$\\w*+\\$", "[eE]'(?:[^'\\\\]++|\\\\.|'')*+'|'(?:[^']++|'')*+'"),
-    MYSQL("(?:--\\s|#)[^\\n]*+", MYSQL_STRING),
+    MYSQL(MYSQL_COMMENT, MYSQL_STRING),
     /** MySQL with the contents of executable comments, and each unusual name as one word. */
-    MYSQL_NAMES(
-        "/\\*M?!\\d*+|\\*/(?!\\*)|(?:--\\s|#)[^\\n]*+", MYSQL_STRING, "[\\w$\\x{80}-\\x{ffff}]++"),
+    MYSQL_NAMES(MYSQL_COMMENT_OR_MARKER, MYSQL_STRING, MYSQL_WORD),
+    /** Like {@link #MYSQL_NAMES}, in the SQL mode {@code NO_BACKSLASH_ESCAPES}. */
+    MYSQL_NAMES_WITHOUT_ESCAPES(
+        MYSQL_COMMENT_OR_MARKER, "'(?:[^']++|'')*+'|\"(?:[^\"]++|\"\")*+\"", MYSQL_WORD),
     /**
      * Source code for an unknown engine. A placeholder or a name in brackets is one word, and a
      * backslash escapes a quote only before a letter.
@@ -61,6 +63,9 @@ public final class Tokens {
 
   private record Token(Kind kind, String text, String original, int start, int end) {}
 
+  private static final String MYSQL_COMMENT = "(?:--(?!\\S)|#)[^\\n]*+";
+  private static final String MYSQL_COMMENT_OR_MARKER = "/\\*M?!\\d*+|\\*/(?!\\*)|" + MYSQL_COMMENT;
+  private static final String MYSQL_WORD = "[\\w$\\x{80}-\\x{ffff}]++";
   private static final String MYSQL_STRING =
       "'(?:[^'\\\\]++|\\\\.|'')*+'|\"(?:[^\"\\\\]++|\\\\.|\"\")*+\"";
   private static final String DOLLAR_QUOTED = "\\$(?<tag>\\w*+)\\$.*?\\$\\k<tag>\\$";

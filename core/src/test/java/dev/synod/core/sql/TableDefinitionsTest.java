@@ -27,6 +27,15 @@ class TableDefinitionsTest {
   }
 
   @Test
+  void anEmptyCommentOfMysqlEndsWithItsLine() {
+    TableDefinitions tables = new TableDefinitions();
+
+    tables.readScript("--\ncreate table `users` (email text unique);\n--");
+
+    assertThat(tables.tablesWithUniqueKey()).containsExactly("users");
+  }
+
+  @Test
   void aNameMayContainADollarSign() {
     assertThat(new Tokens("insert into orders$old", Tokens.Syntax.STANDARD).name(2))
         .isEqualTo("orders$old");

@@ -29,8 +29,9 @@ final class MysqlClauses {
           "drop",
           "rename");
 
-  /** The words that precede tables, but are not reserved, and so can also name a column. */
-  private static final List<String> UNRESERVED = List.of("tables", "truncate", "handler");
+  /** The words after which TABLES is a keyword. Elsewhere the word can name a column. */
+  private static final String BEFORE_KEYWORD_TABLES =
+      "lock|flush|check|checksum|analyze|optimize|repair|local|no_write_to_binlog";
 
   private static final List<String> BEFORE_COLUMNS =
       List.of("select", "where", "set", "having", "values", "returning");
@@ -55,6 +56,7 @@ final class MysqlClauses {
       if (BEFORE_COLUMNS.contains(word)
           || (word.equals("update") && tokens.is(at - 1, "key"))
           || (word.equals("by") && !tokens.is(at - 2, "for"))
+          || (word.equals("from") && tokens.is(at - 3, "portion") && tokens.is(at - 2, "of"))
           || (word.equals("when") && !afterComma)) {
         return true;
       }
@@ -122,11 +124,11 @@ final class MysqlClauses {
 
   private static boolean introducesTables(Tokens tokens, int at) {
     String word = keyword(tokens, at);
-    if (UNRESERVED.contains(word)) {
-      boolean beforeName = !tokens.name(at + 1).isEmpty() || tokens.at(at + 1).startsWith("\"");
-      return beforeName && !tokens.is(at + 1, "for");
-    }
     return switch (word) {
+      // These statements take one table, and a column of the same name cannot precede a name.
+      case "truncate", "handler" ->
+          tokens.is(at + 2, ".") && !tokens.at(at + 1).matches("\\p{Punct}");
+      case "tables" -> tokens.at(at - 1).matches(BEFORE_KEYWORD_TABLES);
       case "replace", "insert" -> !tokens.is(at + 1, "(");
       case "from" -> !isInFunctionWithFrom(tokens, at);
       case "straight_join" -> !tokens.at(at - 1).matches("select|all|distinct(row)?|high_priority");

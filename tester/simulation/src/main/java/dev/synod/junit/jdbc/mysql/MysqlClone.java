@@ -1,6 +1,5 @@
 package dev.synod.junit.jdbc.mysql;
 
-import dev.synod.core.sql.Tokens;
 import dev.synod.junit.jdbc.clone.Clone;
 import dev.synod.junit.jdbc.clone.CloneNames;
 import dev.synod.junit.jdbc.clone.Disposable;
@@ -195,7 +194,7 @@ public final class MysqlClone implements Clone {
         MysqlCatalog.showCreate(from, sequence ? "sequence" : "table", table).get(1);
     // The files of the clone must not take the place of the original's.
     definition = definition.replaceAll(" (DATA|INDEX) DIRECTORY ?= ?'[^']+'", "");
-    to.execute(confine("the table " + table, definition));
+    to.execute(confine("the table " + table, MysqlText.generated(definition)));
     if (sequence) {
       String state = from.value("select next_not_cached_value from " + MysqlData.quote(table));
       to.execute("alter sequence " + MysqlData.quote(table) + " restart with " + state);
@@ -206,18 +205,25 @@ public final class MysqlClone implements Clone {
 
   private void copyProgram(Control from, Control to, MysqlCatalog.Program program)
       throws SQLException {
-    List<String> row = MysqlCatalog.showCreate(from, program.kind(), program.name());
+    ProgramSource source = ProgramSource.read(from, program.kind(), program.name());
     String what = program.title();
-    if (row.get(2).isEmpty()) {
+    if (source.statement().isEmpty()) {
       throw new SQLException(
           "the user %s may not read %s (an administrator can allow it with: %s;)"
               .formatted(login.user, what, routineGrant(from)));
     }
-    if (MysqlNames.isDynamic(new Tokens(row.get(2), Tokens.Syntax.MYSQL_NAMES))) {
+    if (MysqlNames.isDynamic(source.withoutDefiner().tokens())) {
       caveats.add("whether the dynamic SQL of " + what + " stays within the clone");
     }
-    to.update("set sql_mode = ?, collation_connection = ?", row.get(1), row.get(4));
-    to.execute(confine(what, MysqlCatalog.withoutDefiner(row.get(2))));
+    if (source.dependsOnClientCharacterSet()) {
+      caveats.add(
+          "the %s strings of %s, which the clone has in UTF-8"
+              .formatted(source.clientCharacterSet(), what));
+    }
+    to.update(
+        "set sql_mode = ?, collation_connection = ?", source.modes(), source.connectionCollation());
+    String statement = confine(what, source.withoutDefiner());
+    source.withDatabaseCollation(to, () -> to.execute(statement));
   }
 
   /** Repeats failed views for as long as others succeed, which sorts them by dependency. */
@@ -227,7 +233,9 @@ public final class MysqlClone implements Clone {
       List<String> view = pending.remove();
       int known = caveats.size();
       String definition =
-          confine("the view " + view.get(0), MysqlCatalog.withoutDefiner(view.get(1)));
+          confine(
+              "the view " + view.get(0),
+              MysqlText.generated(MysqlCatalog.withoutDefiner(view.get(1))));
       if (caveats.size() > known) {
         // It reads another database. With this algorithm, nothing can be written through it.
         definition = definition.replaceFirst("ALGORITHM=\\w+", "ALGORITHM=TEMPTABLE");
@@ -246,7 +254,7 @@ public final class MysqlClone implements Clone {
     }
   }
 
-  private String confine(String what, String definition) {
+  private String confine(String what, MysqlText definition) {
     return Objects.requireNonNull(names)
         .rename(
             definition,

@@ -1,6 +1,5 @@
 package dev.synod.junit.jdbc.mysql;
 
-import dev.synod.core.sql.Tokens;
 import dev.synod.junit.jdbc.clone.DatabaseLinks;
 import dev.synod.junit.jdbc.server.Control;
 import java.sql.SQLException;
@@ -25,7 +24,7 @@ public final class MysqlLinks {
    * @param text empty if the user may not read the definition
    * @param updatable whether this is a view through which a statement can write
    */
-  private record Definition(String title, String text, boolean updatable) {}
+  private record Definition(String title, MysqlText text, boolean updatable) {}
 
   private static final String VIEWS =
       """
@@ -104,9 +103,9 @@ public final class MysqlLinks {
       names
           .withDatabasesOf(each.text())
           .rename(each.text(), link, each.updatable() ? link : read -> {});
-      if (each.text().isEmpty()) {
+      if (each.text().sql().isEmpty()) {
         hidden.add(each.title() + ", which the user may not read,");
-      } else if (MysqlNames.isDynamic(new Tokens(each.text(), Tokens.Syntax.MYSQL_NAMES))) {
+      } else if (MysqlNames.isDynamic(each.text().tokens())) {
         hidden.add("the dynamic SQL of " + each.title());
       }
     }
@@ -118,27 +117,24 @@ public final class MysqlLinks {
       all.add(new Definition(program.title(), readProgram(program), false));
     }
     for (List<String> view : database.rows(VIEWS)) {
-      all.add(new Definition("the view " + view.get(0), view.get(1), view.get(2).equals("YES")));
+      MysqlText text = MysqlText.generated(view.get(1));
+      all.add(new Definition("the view " + view.get(0), text, view.get(2).equals("YES")));
     }
     for (List<String> column : database.rows(SEQUENCE_DEFAULTS)) {
-      all.add(new Definition("the default of the column " + column.get(0), column.get(1), false));
+      MysqlText text = MysqlText.generated(column.get(1));
+      all.add(new Definition("the default of the column " + column.get(0), text, false));
     }
     return all;
   }
 
-  /**
-   * Returns the statement that created a trigger or routine. MySQL's information schema has the
-   * body too, but without the escapes of its strings.
-   */
-  private String readProgram(MysqlCatalog.Program program) throws SQLException {
+  private MysqlText readProgram(MysqlCatalog.Program program) throws SQLException {
     try {
-      return MysqlCatalog.withoutDefiner(
-          MysqlCatalog.showCreate(database, program.kind(), program.name()).get(2));
+      return ProgramSource.read(database, program.kind(), program.name()).withoutDefiner();
     } catch (SQLException failure) {
       if (!UNREADABLE.contains(failure.getErrorCode())) {
         throw failure;
       }
-      return "";
+      return MysqlText.generated("");
     }
   }
 

@@ -56,8 +56,8 @@ final class MysqlNames {
    * Returns names that also know the databases that a definition names, which the server may hide
    * from the user.
    */
-  MysqlNames withDatabasesOf(String definition) {
-    Tokens tokens = new Tokens(definition, Tokens.Syntax.MYSQL_NAMES);
+  MysqlNames withDatabasesOf(MysqlText definition) {
+    Tokens tokens = definition.tokens();
     Set<String> all = new HashSet<>(databases);
     IntStream.range(0, tokens.size())
         .filter(at -> tokens.is(at + 1, ".") && !tokens.at(at).matches("\\d+"))
@@ -71,16 +71,32 @@ final class MysqlNames {
 
   /** Returns the statement to send, or rejects one that could change another database. */
   String confine(String sql) {
-    return rename(
-        renameInCatalogQuery(sql),
+    Consumer<String> reject =
         other -> {
           throw new UncontrolledException(
               ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
                       + " Use a separate DataSource for another database, and no database names in"
                       + " dynamic SQL.")
                   .formatted(sql.strip(), other));
-        },
-        other -> {});
+        };
+    List<String> results =
+        MysqlText.inUnknownMode(sql).stream()
+            .map(text -> new MysqlText(renameInCatalogQuery(text), text.modes()))
+            .map(text -> rename(text, reject, other -> {}))
+            .distinct()
+            .toList();
+    if (results.size() > 1) {
+      throw new UncontrolledException(
+          ("The SQL mode decides whether the statement `%s` names a database. Pass the string that"
+                  + " has a backslash as a parameter.")
+              .formatted(sql.strip()));
+    }
+    return results.getFirst();
+  }
+
+  private boolean mayNameDatabase(String sql) {
+    String lower = sql.toLowerCase(Locale.ROOT).replace("``", "`");
+    return databases.stream().anyMatch(lower::contains);
   }
 
   /**
@@ -88,11 +104,11 @@ final class MysqlNames {
    * look up tables with {@code table_schema = ?}. The server replaces the name, because it may be a
    * parameter.
    */
-  private String renameInCatalogQuery(String sql) {
-    if (!sql.toLowerCase(Locale.ROOT).contains("information_schema")) {
-      return sql;
+  private String renameInCatalogQuery(MysqlText query) {
+    if (!query.sql().toLowerCase(Locale.ROOT).contains("information_schema")) {
+      return query.sql();
     }
-    Tokens tokens = new Tokens(sql, Tokens.Syntax.MYSQL_NAMES);
+    Tokens tokens = query.tokens();
     for (int index = 2; index < tokens.size(); index++) {
       if (name(tokens, index - 2).matches("\\w+_schema|schema_name") && tokens.is(index - 1, "=")) {
         String text = tokens.at(index);
@@ -122,12 +138,11 @@ final class MysqlNames {
   }
 
   /** Replaces the names of databases, and reports the others that the text writes to or reads. */
-  String rename(String sql, Consumer<String> writes, Consumer<String> reads) {
-    String lower = sql.toLowerCase(Locale.ROOT).replace("``", "`");
-    if (databases.stream().noneMatch(lower::contains)) {
-      return sql;
+  String rename(MysqlText source, Consumer<String> writes, Consumer<String> reads) {
+    if (!mayNameDatabase(source.sql())) {
+      return source.sql();
     }
-    Tokens tokens = new Tokens(sql, Tokens.Syntax.MYSQL_NAMES);
+    Tokens tokens = source.tokens();
     boolean dynamic =
         isDynamic(tokens) || IntStream.range(0, tokens.size()).anyMatch(at -> tokens.is(at, "@"));
     for (int index = 0; index < tokens.size(); index++) {
@@ -152,12 +167,15 @@ final class MysqlNames {
     return tokens.rewritten();
   }
 
-  /** Returns the columns that a trigger names through NEW or OLD, in lower case. */
-  static List<String> rowColumns(String trigger) {
-    Tokens tokens = new Tokens(trigger, Tokens.Syntax.MYSQL_NAMES);
+  /**
+   * Returns the columns that a trigger names through NEW or OLD, in lower case. A table of a
+   * database with one of these names counts too, because a missed column loses the trigger.
+   */
+  static List<String> rowColumns(MysqlText trigger) {
+    Tokens tokens = trigger.tokens();
     return IntStream.range(0, tokens.size())
         .filter(at -> name(tokens, at).matches("new|old") && tokens.is(at + 1, "."))
-        .filter(at -> !tokens.at(at - 1).matches("[.@]") && !isDatabase(tokens, at))
+        .filter(at -> !tokens.at(at - 1).matches("[.@]") && !hasDatabaseForm(tokens, at))
         .mapToObj(at -> name(tokens, at + 2))
         .filter(column -> !column.isEmpty())
         .distinct()

@@ -4,9 +4,11 @@ import dev.synod.junit.jdbc.driver.UncontrolledException;
 import dev.synod.junit.jdbc.server.Control;
 import dev.synod.junit.jdbc.server.Session;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -91,9 +93,11 @@ public final class MysqlTriggers {
     control.execute(CREATE_JOURNAL);
     Set<String> definers = new HashSet<>();
     for (List<String> row : triggers) {
-      Trigger trigger = read(row.getLast());
-      requireColumns(row.getFirst(), trigger);
-      String definer = MysqlCatalog.definerClause(trigger.definition());
+      String trigger = row.getLast();
+      ProgramSource source = ProgramSource.read(control, "trigger", trigger);
+      requireColumns(row.getFirst(), trigger, source);
+      requireSameStrings(trigger, source);
+      String definer = MysqlCatalog.definerClause(source.statement());
       if (definers.add(definer)) {
         requireDefiner(definer, trigger);
       }
@@ -101,8 +105,9 @@ public final class MysqlTriggers {
   }
 
   /** Rejects a trigger that has outlived a column of its table, as the server would. */
-  private void requireColumns(String table, Trigger trigger) throws SQLException {
-    for (String column : MysqlNames.rowColumns(trigger.definition())) {
+  private void requireColumns(String table, String trigger, ProgramSource source)
+      throws SQLException {
+    for (String column : MysqlNames.rowColumns(source.withoutDefiner())) {
       try {
         control.rows(
             "select " + MysqlData.quote(column) + " from " + MysqlData.quote(table) + " limit 0");
@@ -117,11 +122,29 @@ public final class MysqlTriggers {
     }
   }
 
+  /** Rejects a trigger whose strings would compare differently, or get other bytes. */
+  private void requireSameStrings(String trigger, ProgramSource source) throws SQLException {
+    if (source.losesDatabaseCollation(control)) {
+      String reason =
+          "its variables would change from "
+              + source.databaseCollation()
+              + " to the database's present collation";
+      throw new UncontrolledException(
+          refusal(trigger, reason, "To accept that, drop and create the trigger yourself"));
+    }
+    if (source.dependsOnClientCharacterSet()) {
+      String reason = "its strings would change from " + source.clientCharacterSet() + " to UTF-8";
+      throw new UncontrolledException(
+          refusal(
+              trigger, reason, "Create the trigger again with the client character set utf8mb4"));
+    }
+  }
+
   /**
    * Tries a definer on the journal table. A user who may drop a trigger can need further
    * privileges, which differ by server and version, to create the trigger again.
    */
-  private void requireDefiner(String definer, Trigger trigger) throws SQLException {
+  private void requireDefiner(String definer, String trigger) throws SQLException {
     try {
       control.execute(
           "create%s trigger %s before update on %2$s for each row do 0"
@@ -138,15 +161,10 @@ public final class MysqlTriggers {
     control.execute("drop trigger " + JOURNAL);
   }
 
-  private static String refusal(Trigger trigger, String reason, String remedy) {
+  private static String refusal(String trigger, String reason, String remedy) {
     return ("A reset of the data drops the trigger %s and creates it again, but %s. The trigger has"
             + " not been dropped. %s")
-        .formatted(trigger.name(), reason, remedy);
-  }
-
-  private Trigger read(String name) throws SQLException {
-    List<String> row = MysqlCatalog.showCreate(control, "trigger", name);
-    return new Trigger(name, row.get(1), row.get(2), row.get(4));
+        .formatted(trigger, reason, remedy);
   }
 
   /** Returns the names of a table's insert triggers, in the order in which they fire. */
@@ -156,26 +174,30 @@ public final class MysqlTriggers {
 
   /** Does work while the triggers of a table are dropped, and then recreates them. */
   public void without(String table, Session.Action work) throws SQLException {
-    List<Trigger> dropped = new ArrayList<>();
+    SequencedMap<String, ProgramSource> dropped = new LinkedHashMap<>();
     try {
       // With the last one dropped first, the order is right wherever a kill interrupts this.
       for (String name : of(table).reversed()) {
-        Trigger trigger = read(name);
+        ProgramSource source = ProgramSource.read(control, "trigger", name);
         control.update(
             "insert into " + JOURNAL + " values (?, ?, ?, ?, ?, ?)",
             triggers.indexOf(List.of(table, name)),
             table,
             name,
-            trigger.modes(),
-            trigger.definition(),
-            trigger.collation());
+            source.modes(),
+            source.statement(),
+            source.connectionCollation());
         control.execute("drop trigger " + MysqlData.quote(name));
-        dropped.addFirst(trigger);
+        dropped.putFirst(name, source);
       }
       work.run();
     } finally {
-      for (Trigger trigger : dropped) {
-        create(trigger);
+      for (Map.Entry<String, ProgramSource> each : dropped.entrySet()) {
+        ProgramSource source = each.getValue();
+        var trigger =
+            new Trigger(
+                each.getKey(), source.modes(), source.statement(), source.connectionCollation());
+        source.withDatabaseCollation(control, () -> create(trigger));
       }
       if (!of(table).isEmpty()) {
         control.update("delete from " + JOURNAL + " where table_name = ?", table);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.synod.junit.Simulation;
 import dev.synod.junit.jdbc.Sandbox;
 import dev.synod.junit.jdbc.SimulatedDataSource;
 import dev.synod.junit.jdbc.clone.DatabaseLinks;
@@ -260,9 +261,11 @@ abstract class MysqlCloneContract extends ServerCloneContract {
         database(
             "unsure",
             ITEM,
-            "create table room (n int, tables int, `show` int)",
+            "create table room (n int, tables int, `show` int, handler int)",
             "create view joined as select straight_join i.n, r.tables from item i join room r",
             trigger.formatted("aliased", "delete r.* from room r where r.n = old.n"),
+            trigger.formatted("ranged", "delete from room where tables between 1 and new.n"),
+            trigger.formatted("handled", "delete from room where handler is null and n = new.n"),
             trigger.formatted("variable", "set @from = new.n, @table = old.n"),
             trigger.formatted(
                 "counted", "update room set tables = tables - new.n, n = 100. * (n)"));
@@ -272,6 +275,7 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     for (String link :
         List.of(
             "update (select 1) one, far_off.item set n = 2",
+            "begin\n--\ndelete from far_off.item;\nend",
             "if @show is null then delete from far_off.item; end if",
             "update room a join room b on b.show = 1 join far_off.item f set f.n = 2")) {
       script(root, trigger.formatted("far", link));
@@ -387,6 +391,99 @@ abstract class MysqlCloneContract extends ServerCloneContract {
 
     script(source, "delete from item", ROW);
     assertThat(column(source, ROWS)).containsExactly("0");
+  }
+
+  @Test
+  void aTriggerKeepsAnEarlierCollationOfItsDatabase() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("altered", false), "altered", PASSWORD);
+    String trigger =
+        "create trigger compares before insert on item for each row"
+            + " begin declare v char default 'A'; set new.n = (v = 'a'); end";
+    script(source, ITEM, "alter database altered collate utf8mb4_bin", trigger);
+    script(source, "alter database altered collate utf8mb4_general_ci");
+
+    DataSource root = database("altered");
+    // The second seed has the trigger that the reset has recreated.
+    Simulation.seeds(2)
+        .explore(run -> {
+          DataSource clone = run.jdbc(root);
+          script(clone, ROW);
+          assertThat(column(clone, ROWS)).containsExactly("0");
+          assertThat(column(clone, "select @@collation_database"))
+              .containsExactly("utf8mb4_general_ci");
+        });
+    assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+        .hasMessageContainingAll("trigger compares", "from utf8mb4_bin", "drop and create");
+
+    script(source, "drop trigger compares", trigger);
+    assertThat(simulate(source, database -> script(database, ROW))).isNotEmpty();
+  }
+
+  @Test
+  void aTriggerKeepsTheBytesOfItsStrings() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("encoded", false), "encoded", PASSWORD);
+    String trigger =
+        "create trigger sized before insert on item for each row set new.n = length(N'é')";
+    DatabaseContract.Use insert = database -> script(database, ROW);
+    script(
+        source,
+        ITEM,
+        "set session_track_system_variables = ''",
+        "set character_set_client = latin1",
+        trigger);
+
+    assertThatThrownBy(() -> simulate(source, insert))
+        .hasMessageContainingAll("trigger sized", "from latin1 to UTF-8");
+    assertThat(simulate(database("encoded"), insert))
+        .anyMatch(caveat -> caveat.contains("the latin1 strings of the trigger sized"));
+
+    script(source, "drop trigger sized", trigger);
+    assertThat(simulate(source, insert)).noneMatch(caveat -> caveat.contains("latin1"));
+  }
+
+  @Test
+  void aBackslashThatIsNoEscapeHidesNoDatabase() throws SQLException {
+    DataSource neighbor = database("slashed", ITEM, ROW);
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("literal", false), "literal", PASSWORD);
+    DataSource root = database("literal", ITEM);
+    String mode = "set sql_mode = 'NO_BACKSLASH_ESCAPES'";
+    String write = "update (select '\\') a, slashed.item, (select '\\') b set n = 2";
+    DatabaseContract.Use insert = database -> script(database, ROW);
+
+    assertThatThrownBy(() -> simulate(root, clone -> script(clone, mode, write)))
+        .hasMessageContaining("may write to the database slashed");
+    simulate(root, clone -> script(clone, "do 'it\\'s slashed.item'"));
+    String ambiguous = "select '\\' from literal.item -- the item's path";
+    assertThatThrownBy(() -> simulate(root, clone -> script(clone, mode, ambiguous)))
+        .hasMessageContaining("The SQL mode decides");
+
+    script(root, mode, "create trigger far after insert on item for each row " + write);
+    assertThatThrownBy(() -> simulate(source, insert))
+        .hasMessageContaining("the trigger far, which refers to slashed");
+    assertThatThrownBy(() -> simulate(root, insert)).hasMessageContaining("database slashed");
+    assertThat(column(neighbor, ROWS)).containsExactly("1");
+  }
+
+  @Test
+  void theBoundsOfAPeriodAreExpressions() throws SQLException {
+    assumeTrue(isMariadb(), "MySQL has no periods");
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("periods", false), "periods", PASSWORD);
+    script(
+        source,
+        ITEM,
+        "create table price (first date, last date, period for valid (first, last))",
+        "create table change_of_price (day date)",
+        "create trigger cuts after update on change_of_price for each row"
+            + " delete from price for portion of valid from new.day to '2100-01-01'");
+
+    assertThat(simulate(source, database -> script(database, ROW)))
+        .singleElement()
+        .asString()
+        .contains("reset in place");
   }
 
   @Test
@@ -507,6 +604,8 @@ abstract class MysqlCloneContract extends ServerCloneContract {
           List.of(
               "use neighbor",
               "delete b from item a join neighbor.item b",
+              "--\ndelete from neighbor.item",
+              "lock tables item as neighbor read, neighbor.item write",
               "truncate neighbor.item")) {
         assertThatThrownBy(() -> update(clone, write)).hasMessageContaining("database neighbor");
       }

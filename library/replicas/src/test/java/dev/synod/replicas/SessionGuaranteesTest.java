@@ -263,6 +263,8 @@ class SessionGuaranteesTest {
                       ? servers.url(index)
                       : servers.url(index).replace("jdbc:mariadb", driver))
               .toList();
+      // A driver's first connection loads classes and TLS, which can outlast the pool's timeout.
+      DriverManager.getConnection(urls.getFirst()).close();
       try (RoutedShop shop = new RoutedShop(urls, it -> it.consistency(SEQUENTIAL))) {
         shop.awaitReplicas();
         for (String token : List.of("", "primary")) {

@@ -4,26 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.patterns.conformance.FaultyProxy;
 import dev.synod.patterns.conformance.FaultyProxy.Silence;
+import dev.synod.patterns.store.StoreException;
 import dev.synod.spring.Applications;
 import dev.synod.spring.Await;
 import dev.synod.spring.silence.Feature.Request;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.ContextConsumer;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The cases of one feature under one kind of silence, which run one after another. */
@@ -48,6 +54,7 @@ final class Lane {
 
   private static final Duration RETRY = Duration.ofMillis(50);
   private static final Duration WARM_UP = Duration.ofMinutes(1);
+  private static final int MAX_STARTS = 3;
 
   private final Deployment deployment;
   private final Feature feature;
@@ -81,8 +88,9 @@ final class Lane {
     FaultyProxy network = FaultyProxy.to(deployment.port());
     try (network) {
       network.doNotCount("pg_stat_activity", "synod-monitor-", "sentinel-");
-      instance(network.port())
-          .run(first -> {
+      runInstance(
+          network.port(),
+          first -> {
             // An instance can only shut down once its silent connections are closed.
             try (network) {
               awaitClient(client(first, id + "-before"), WARM_UP, "without a fault");
@@ -108,7 +116,7 @@ final class Lane {
   private void requireProgress(ApplicationContext first, Client client, String id) {
     if (silence == Silence.CLIENT) {
       client.stop();
-      instance(deployment.port()).run(second -> requireResults(second, client(second, id), id));
+      runInstance(deployment.port(), second -> requireResults(second, client(second, id), id));
     } else {
       requireResults(first, client, id);
     }
@@ -176,6 +184,37 @@ final class Lane {
     } finally {
       client.stop();
     }
+  }
+
+  /**
+   * Starts an instance, and runs a case on it. The short store timeout also limits the checks at
+   * startup, so a start that fails on a stalled host is repeated, as an orchestrator would do.
+   */
+  private void runInstance(int port, ContextConsumer<ApplicationContext> work) {
+    AtomicReference<Throwable> failure = new AtomicReference<>();
+    int starts = 0;
+    do {
+      instance(port)
+          .run(context -> {
+            failure.set(context.getStartupFailure());
+            if (failure.get() == null) {
+              work.accept(context);
+            }
+          });
+    } while (isTransient(failure.get()) && ++starts < MAX_STARTS);
+    if (failure.get() != null) {
+      throw new AssertionError(
+          "no start in %s: %s"
+              .formatted(this, NestedExceptionUtils.getMostSpecificCause(failure.get())),
+          failure.get());
+    }
+  }
+
+  private static boolean isTransient(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(cause ->
+            cause instanceof SQLTransientException
+                || (cause instanceof StoreException store && store.isTransient()));
   }
 
   private ApplicationContextRunner instance(int port) {

@@ -126,7 +126,7 @@ public final class MysqlTriggers {
   private void requireSameStrings(String trigger, ProgramSource source) throws SQLException {
     if (source.losesDatabaseCollation(control)) {
       String reason =
-          "its variables would change from "
+          "its variables could change from "
               + source.databaseCollation()
               + " to the database's present collation";
       throw new UncontrolledException(

@@ -21,6 +21,12 @@ record ProgramSource(
     String connectionCollation,
     String databaseCollation) {
 
+  /** The words after {@code DECLARE name} that start neither a string type nor an alias of one. */
+  private static final String WITHOUT_COLLATION =
+      "handler|cursor|condition|(tiny|small|medium|big)?int|integer|bool(ean)?|bit|dec(imal)?"
+          + "|numeric|fixed|float|double|real|date|time|datetime|timestamp|year|json|uuid"
+          + "|(var)?binary|(tiny|medium|long)?blob";
+
   static ProgramSource read(Control database, String kind, String name) throws SQLException {
     List<String> row = MysqlCatalog.showCreate(database, kind, name);
     return new ProgramSource(row.get(1), row.get(2), row.get(3), row.get(4), row.get(5));
@@ -51,9 +57,28 @@ record ProgramSource(
 
   /** Returns whether the variables of a recreated trigger would have another collation. */
   boolean losesDatabaseCollation(Control database) throws SQLException {
-    return withoutDefiner().tokens().hasName("declare")
+    return declaresString()
         && !database.value("select @@collation_database").equals(databaseCollation)
         && !isClone(database);
+  }
+
+  /**
+   * Returns whether a variable may be a string. An unknown type counts as one, and so does a
+   * section in MariaDB's Oracle mode, where one {@code DECLARE} starts many declarations.
+   */
+  private boolean declaresString() {
+    Tokens tokens = withoutDefiner().tokens();
+    return IntStream.range(0, tokens.size())
+        .filter(at -> tokens.is(at, "declare"))
+        .anyMatch(at -> modes.contains("ORACLE") || mayBeString(tokens, at));
+  }
+
+  private static boolean mayBeString(Tokens tokens, int declare) {
+    int type = declare + 2;
+    while (tokens.is(type, ",")) {
+      type += 2;
+    }
+    return !tokens.at(type).matches(WITHOUT_COLLATION);
   }
 
   private static boolean isClone(Control database) throws SQLException {

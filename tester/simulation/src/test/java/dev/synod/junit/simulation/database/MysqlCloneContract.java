@@ -399,8 +399,11 @@ abstract class MysqlCloneContract extends ServerCloneContract {
         new DriverManagerDataSource(createWithUser("altered", false), "altered", PASSWORD);
     String trigger =
         "create trigger compares before insert on item for each row"
-            + " begin declare v char default 'A'; set new.n = (v = 'a'); end";
-    script(source, ITEM, "alter database altered collate utf8mb4_bin", trigger);
+            + " begin declare i int; declare u, v char default 'A'; set new.n = (v = 'a'); end";
+    String withoutStrings =
+        "create trigger counts before insert on item for each row begin declare a, b int;"
+            + " declare c cursor for select 1; declare exit handler for not found do 0; end";
+    script(source, ITEM, "alter database altered collate utf8mb4_bin", withoutStrings, trigger);
     script(source, "alter database altered collate utf8mb4_general_ci");
 
     DataSource root = database("altered");
@@ -458,13 +461,29 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     simulate(root, clone -> script(clone, "do 'it\\'s slashed.item'"));
     String ambiguous = "select '\\' from literal.item -- the item's path";
     assertThatThrownBy(() -> simulate(root, clone -> script(clone, mode, ambiguous)))
-        .hasMessageContaining("The SQL mode decides");
+        .hasMessageContainingAll("The SQL mode decides", "as a parameter");
+    List<String> direct = withBackslash(root, mode, "select ?");
+    simulate(
+        root,
+        clone -> {
+          script(clone, ROW);
+          assertThat(withBackslash(clone, mode, ambiguous.replace("'\\'", "?"))).isEqualTo(direct);
+        });
 
     script(root, mode, "create trigger far after insert on item for each row " + write);
     assertThatThrownBy(() -> simulate(source, insert))
         .hasMessageContaining("the trigger far, which refers to slashed");
     assertThatThrownBy(() -> simulate(root, insert)).hasMessageContaining("database slashed");
     assertThat(column(neighbor, ROWS)).containsExactly("1");
+  }
+
+  /** Connector/J escapes a parameter for the SQL mode with which the connection started. */
+  private static List<String> withBackslash(DataSource source, String mode, String query)
+      throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      update(connection, mode);
+      return column(connection, query, "\\");
+    }
   }
 
   @Test
@@ -606,6 +625,8 @@ abstract class MysqlCloneContract extends ServerCloneContract {
               "delete b from item a join neighbor.item b",
               "--\ndelete from neighbor.item",
               "lock tables item as neighbor read, neighbor.item write",
+              "optimize tables item, neighbor.item",
+              "repair local tables item, neighbor.item",
               "truncate neighbor.item")) {
         assertThatThrownBy(() -> update(clone, write)).hasMessageContaining("database neighbor");
       }

@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -71,27 +72,33 @@ final class MysqlNames {
 
   /** Returns the statement to send, or rejects one that could change another database. */
   String confine(String sql) {
-    Consumer<String> reject =
-        other -> {
-          throw new UncontrolledException(
-              ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
-                      + " Use a separate DataSource for another database, and no database names in"
-                      + " dynamic SQL.")
-                  .formatted(sql.strip(), other));
-        };
-    List<String> results =
-        MysqlText.inUnknownMode(sql).stream()
-            .map(text -> new MysqlText(renameInCatalogQuery(text), text.modes()))
-            .map(text -> rename(text, reject, other -> {}))
-            .distinct()
-            .toList();
-    if (results.size() > 1) {
+    List<Reading> readings =
+        MysqlText.inUnknownMode(sql).stream().map(this::read).distinct().toList();
+    if (readings.size() > 1) {
       throw new UncontrolledException(
-          ("The SQL mode decides whether the statement `%s` names a database. Pass the string that"
-                  + " has a backslash as a parameter.")
+          ("The SQL mode decides where the strings of the statement `%s` end, and the simulation"
+                  + " cannot tell whether the statement names a database. Write a quote in a string"
+                  + " as two quotes, or pass the string that has a backslash as a parameter.")
               .formatted(sql.strip()));
     }
-    return results.getFirst();
+    Reading reading = readings.getFirst();
+    if (!reading.written().isEmpty()) {
+      throw new UncontrolledException(
+          ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
+                  + " Use a separate DataSource for another database, and no database names in"
+                  + " dynamic SQL.")
+              .formatted(sql.strip(), reading.written().getFirst()));
+    }
+    return reading.renamed();
+  }
+
+  /** A statement in one SQL mode, with the other databases that the statement may write to. */
+  private record Reading(String renamed, List<String> written) {}
+
+  private Reading read(MysqlText text) {
+    List<String> written = new ArrayList<>();
+    var query = new MysqlText(renameInCatalogQuery(text), text.modes());
+    return new Reading(rename(query, written::add, other -> {}), written);
   }
 
   private boolean mayNameDatabase(String sql) {

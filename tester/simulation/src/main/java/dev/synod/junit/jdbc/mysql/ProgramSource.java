@@ -23,7 +23,7 @@ record ProgramSource(
 
   /** The words after {@code DECLARE name} that start neither a string type nor an alias of one. */
   private static final String WITHOUT_COLLATION =
-      "handler|cursor|condition|(tiny|small|medium|big)?int|integer|bool(ean)?|bit|dec(imal)?"
+      "handler|condition|(tiny|small|medium|big)?int|integer|bool(ean)?|bit|dec(imal)?"
           + "|numeric|fixed|float|double|real|date|time|datetime|timestamp|year|json|uuid"
           + "|(var)?binary|(tiny|medium|long)?blob";
 
@@ -57,28 +57,38 @@ record ProgramSource(
 
   /** Returns whether the variables of a recreated trigger would have another collation. */
   boolean losesDatabaseCollation(Control database) throws SQLException {
-    return declaresString()
+    return mayUseDatabaseCollation()
         && !database.value("select @@collation_database").equals(databaseCollation)
         && !isClone(database);
   }
 
   /**
-   * Returns whether a variable may be a string. An unknown type counts as one, and so does a
-   * section in MariaDB's Oracle mode, where one {@code DECLARE} starts many declarations.
+   * Returns whether the program may read the database's collation, or declare a string with it. In
+   * MariaDB's Oracle mode, one {@code DECLARE} starts many declarations, so each section counts.
    */
-  private boolean declaresString() {
+  private boolean mayUseDatabaseCollation() {
     Tokens tokens = withoutDefiner().tokens();
-    return IntStream.range(0, tokens.size())
-        .filter(at -> tokens.is(at, "declare"))
-        .anyMatch(at -> modes.contains("ORACLE") || mayBeString(tokens, at));
+    return tokens.hasName("collation_database")
+        || tokens.hasName("character_set_database")
+        || IntStream.range(0, tokens.size())
+            .filter(at -> tokens.is(at, "declare"))
+            .anyMatch(at -> modes.contains("ORACLE") || mayDeclareDefaultString(tokens, at));
   }
 
-  private static boolean mayBeString(Tokens tokens, int declare) {
+  /** An unknown type counts as a string, and so does a parameter of a cursor. */
+  private static boolean mayDeclareDefaultString(Tokens tokens, int declare) {
     int type = declare + 2;
     while (tokens.is(type, ",")) {
       type += 2;
     }
-    return !tokens.at(type).matches(WITHOUT_COLLATION);
+    if (tokens.is(type, "cursor")) {
+      return tokens.is(type + 1, "(");
+    }
+    int end = Math.min(tokens.indexOf(";", type), tokens.indexOf("default", type));
+    boolean hasCharacterSet =
+        !tokens.at(type).matches("type|row")
+            && IntStream.range(type + 1, end).anyMatch(at -> tokens.at(at).matches("set|charset"));
+    return !hasCharacterSet && !tokens.at(type).matches(WITHOUT_COLLATION);
   }
 
   private static boolean isClone(Control database) throws SQLException {

@@ -400,10 +400,11 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     String trigger =
         "create trigger compares before insert on item for each row"
             + " begin declare i int; declare u, v char default 'A'; set new.n = (v = 'a'); end";
-    String withoutStrings =
+    String unaffected =
         "create trigger counts before insert on item for each row begin declare a, b int;"
-            + " declare c cursor for select 1; declare exit handler for not found do 0; end";
-    script(source, ITEM, "alter database altered collate utf8mb4_bin", withoutStrings, trigger);
+            + " declare s char character set latin1; declare c cursor for select 1;"
+            + " declare exit handler for not found do 0; end";
+    script(source, ITEM, "alter database altered collate utf8mb4_bin", unaffected, trigger);
     script(source, "alter database altered collate utf8mb4_general_ci");
 
     DataSource root = database("altered");
@@ -421,6 +422,27 @@ abstract class MysqlCloneContract extends ServerCloneContract {
 
     script(source, "drop trigger compares", trigger);
     assertThat(simulate(source, database -> script(database, ROW))).isNotEmpty();
+  }
+
+  @Test
+  void aTriggerCanUseTheCollationOfItsDatabaseWithoutAVariable() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("indirect", false), "indirect", PASSWORD);
+    script(source, ITEM);
+    List<String> bodies = new ArrayList<>(List.of("set new.n = length(@@collation_database)"));
+    if (isMariadb()) {
+      bodies.add("begin declare c cursor(p char) for select p = 'a'; end");
+    }
+    for (String body : bodies) {
+      script(
+          source,
+          "alter database indirect collate utf8mb4_bin",
+          "create trigger reader before insert on item for each row " + body,
+          "alter database indirect collate utf8mb4_general_ci");
+      assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+          .hasMessageContainingAll("trigger reader", "from utf8mb4_bin");
+      script(source, "drop trigger reader");
+    }
   }
 
   @Test
@@ -462,6 +484,10 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     String ambiguous = "select '\\' from literal.item -- the item's path";
     assertThatThrownBy(() -> simulate(root, clone -> script(clone, mode, ambiguous)))
         .hasMessageContainingAll("The SQL mode decides", "as a parameter");
+    String harmless = "do 'Bob\\'s slashed.item #1'";
+    assertThatThrownBy(() -> simulate(root, clone -> script(clone, harmless)))
+        .hasMessageContainingAll("cannot tell", "as two quotes");
+    simulate(root, clone -> script(clone, harmless.replace("\\'", "''")));
     List<String> direct = withBackslash(root, mode, "select ?");
     simulate(
         root,

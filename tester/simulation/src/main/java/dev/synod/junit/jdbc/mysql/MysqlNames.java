@@ -74,7 +74,8 @@ final class MysqlNames {
   String confine(String sql) {
     List<Reading> readings =
         MysqlText.inUnknownMode(sql).stream().map(this::read).distinct().toList();
-    if (readings.size() > 1) {
+    boolean alwaysWrites = readings.stream().noneMatch(each -> each.written().isEmpty());
+    if (readings.size() > 1 && !alwaysWrites) {
       throw new UncontrolledException(
           ("The SQL mode decides where the strings of the statement `%s` end, and the simulation"
                   + " cannot tell whether the statement names a database. Write a quote in a string"
@@ -82,7 +83,7 @@ final class MysqlNames {
               .formatted(sql.strip()));
     }
     Reading reading = readings.getFirst();
-    if (!reading.written().isEmpty()) {
+    if (alwaysWrites) {
       throw new UncontrolledException(
           ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
                   + " Use a separate DataSource for another database, and no database names in"

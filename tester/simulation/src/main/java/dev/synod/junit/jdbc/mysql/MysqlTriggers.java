@@ -126,9 +126,9 @@ public final class MysqlTriggers {
   private void requireSameStrings(String trigger, ProgramSource source) throws SQLException {
     if (source.losesDatabaseCollation(control)) {
       String reason =
-          "its variables could change from "
+          "its database collation would change from "
               + source.databaseCollation()
-              + " to the database's present collation";
+              + " to the present one, which can affect its strings";
       throw new UncontrolledException(
           refusal(trigger, reason, "To accept that, drop and create the trigger yourself"));
     }

@@ -21,12 +21,6 @@ record ProgramSource(
     String connectionCollation,
     String databaseCollation) {
 
-  /** The words after {@code DECLARE name} that start neither a string type nor an alias of one. */
-  private static final String WITHOUT_COLLATION =
-      "handler|condition|(tiny|small|medium|big)?int|integer|bool(ean)?|bit|dec(imal)?"
-          + "|numeric|fixed|float|double|real|date|time|datetime|timestamp|year|json|uuid"
-          + "|(var)?binary|(tiny|medium|long)?blob";
-
   static ProgramSource read(Control database, String kind, String name) throws SQLException {
     List<String> row = MysqlCatalog.showCreate(database, kind, name);
     return new ProgramSource(row.get(1), row.get(2), row.get(3), row.get(4), row.get(5));
@@ -55,40 +49,13 @@ record ProgramSource(
     }
   }
 
-  /** Returns whether the variables of a recreated trigger would have another collation. */
-  boolean losesDatabaseCollation(Control database) throws SQLException {
-    return mayUseDatabaseCollation()
-        && !database.value("select @@collation_database").equals(databaseCollation)
-        && !isClone(database);
-  }
-
   /**
-   * Returns whether the program may read the database's collation, or declare a string with it. In
-   * MariaDB's Oracle mode, one {@code DECLARE} starts many declarations, so each section counts.
+   * Returns whether a recreated trigger would have another database collation. Too many constructs
+   * take that collation to tell from the trigger's text that the change is harmless.
    */
-  private boolean mayUseDatabaseCollation() {
-    Tokens tokens = withoutDefiner().tokens();
-    return tokens.hasName("collation_database")
-        || tokens.hasName("character_set_database")
-        || IntStream.range(0, tokens.size())
-            .filter(at -> tokens.is(at, "declare"))
-            .anyMatch(at -> modes.contains("ORACLE") || mayDeclareDefaultString(tokens, at));
-  }
-
-  /** An unknown type counts as a string, and so does a parameter of a cursor. */
-  private static boolean mayDeclareDefaultString(Tokens tokens, int declare) {
-    int type = declare + 2;
-    while (tokens.is(type, ",")) {
-      type += 2;
-    }
-    if (tokens.is(type, "cursor")) {
-      return tokens.is(type + 1, "(");
-    }
-    int end = Math.min(tokens.indexOf(";", type), tokens.indexOf("default", type));
-    boolean hasCharacterSet =
-        !tokens.at(type).matches("type|row")
-            && IntStream.range(type + 1, end).anyMatch(at -> tokens.at(at).matches("set|charset"));
-    return !hasCharacterSet && !tokens.at(type).matches(WITHOUT_COLLATION);
+  boolean losesDatabaseCollation(Control database) throws SQLException {
+    return !database.value("select @@collation_database").equals(databaseCollation)
+        && !isClone(database);
   }
 
   private static boolean isClone(Control database) throws SQLException {

@@ -400,11 +400,7 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     String trigger =
         "create trigger compares before insert on item for each row"
             + " begin declare i int; declare u, v char default 'A'; set new.n = (v = 'a'); end";
-    String unaffected =
-        "create trigger counts before insert on item for each row begin declare a, b int;"
-            + " declare s char character set latin1; declare c cursor for select 1;"
-            + " declare exit handler for not found do 0; end";
-    script(source, ITEM, "alter database altered collate utf8mb4_bin", unaffected, trigger);
+    script(source, ITEM, "alter database altered collate utf8mb4_bin", trigger);
     script(source, "alter database altered collate utf8mb4_general_ci");
 
     DataSource root = database("altered");
@@ -430,6 +426,9 @@ abstract class MysqlCloneContract extends ServerCloneContract {
         new DriverManagerDataSource(createWithUser("indirect", false), "indirect", PASSWORD);
     script(source, ITEM);
     List<String> bodies = new ArrayList<>(List.of("set new.n = length(@@collation_database)"));
+    bodies.add(
+        "set new.n = (select v = 'a' from json_table('[\"A\"]', '$[*]'"
+            + " columns (v char(1) path '$')) letters)");
     if (isMariadb()) {
       bodies.add("begin declare c cursor(p char) for select p = 'a'; end");
     }
@@ -484,6 +483,9 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     String ambiguous = "select '\\' from literal.item -- the item's path";
     assertThatThrownBy(() -> simulate(root, clone -> script(clone, mode, ambiguous)))
         .hasMessageContainingAll("The SQL mode decides", "as a parameter");
+    String inBothModes = "update slashed.item set n = length('Bob\\'s slashed.item #1')";
+    assertThatThrownBy(() -> simulate(root, clone -> script(clone, inBothModes)))
+        .hasMessageContaining("may write to the database slashed");
     String harmless = "do 'Bob\\'s slashed.item #1'";
     assertThatThrownBy(() -> simulate(root, clone -> script(clone, harmless)))
         .hasMessageContainingAll("cannot tell", "as two quotes");

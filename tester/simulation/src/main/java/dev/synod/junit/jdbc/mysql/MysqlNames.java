@@ -74,21 +74,22 @@ final class MysqlNames {
   String confine(String sql) {
     List<Reading> readings =
         MysqlText.inUnknownMode(sql).stream().map(this::read).distinct().toList();
-    boolean alwaysWrites = readings.stream().noneMatch(each -> each.written().isEmpty());
-    if (readings.size() > 1 && !alwaysWrites) {
+    Reading reading = readings.getFirst();
+    for (String database : reading.written()) {
+      if (readings.stream().allMatch(each -> each.written().contains(database))) {
+        throw new UncontrolledException(
+            ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
+                    + " Use a separate DataSource for another database, and no database names in"
+                    + " dynamic SQL.")
+                .formatted(sql.strip(), database));
+      }
+    }
+    if (readings.size() > 1) {
       throw new UncontrolledException(
           ("The SQL mode decides where the strings of the statement `%s` end, and the simulation"
                   + " cannot tell whether the statement names a database. Write a quote in a string"
                   + " as two quotes, or pass the string that has a backslash as a parameter.")
               .formatted(sql.strip()));
-    }
-    Reading reading = readings.getFirst();
-    if (alwaysWrites) {
-      throw new UncontrolledException(
-          ("The statement `%s` may write to the database %s, which is neither cloned nor reset."
-                  + " Use a separate DataSource for another database, and no database names in"
-                  + " dynamic SQL.")
-              .formatted(sql.strip(), reading.written().getFirst()));
     }
     return reading.renamed();
   }

@@ -163,7 +163,8 @@ public final class MysqlTriggers {
 
   private static String refusal(String trigger, String reason, String remedy) {
     return ("A reset of the data drops the trigger %s and creates it again, but %s. The trigger has"
-            + " not been dropped. %s")
+            + " not been dropped. %s. If the table has other triggers for the same event, create"
+            + " this one with PRECEDES or FOLLOWS, because a new trigger otherwise fires last")
         .formatted(trigger, reason, remedy);
   }
 

@@ -421,6 +421,28 @@ abstract class MysqlCloneContract extends ServerCloneContract {
   }
 
   @Test
+  void aRefusedTriggerThatIsRecreatedAsAdvisedKeepsItsOrder() throws SQLException {
+    DataSource source =
+        new DriverManagerDataSource(createWithUser("advised", false), "advised", PASSWORD);
+    String adds = "create trigger adds before insert on item for each row %s set new.n = new.n + 1";
+    script(
+        source,
+        ITEM,
+        "alter database advised collate utf8mb4_bin",
+        adds.formatted(""),
+        "alter database advised collate utf8mb4_general_ci",
+        "create trigger scales before insert on item for each row set new.n = new.n * 10");
+    assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
+        .hasMessageContainingAll("trigger adds", "from utf8mb4_bin", "PRECEDES");
+
+    script(source, "drop trigger adds", adds.formatted("precedes scales"));
+    simulate(source, database -> script(database, ROW));
+
+    script(source, ROW);
+    assertThat(column(source, ROWS)).containsExactly("20");
+  }
+
+  @Test
   void aTriggerCanUseTheCollationOfItsDatabaseWithoutAVariable() throws SQLException {
     DataSource source =
         new DriverManagerDataSource(createWithUser("indirect", false), "indirect", PASSWORD);
@@ -486,6 +508,12 @@ abstract class MysqlCloneContract extends ServerCloneContract {
     String inBothModes = "update slashed.item set n = length('Bob\\'s slashed.item #1')";
     assertThatThrownBy(() -> simulate(root, clone -> script(clone, inBothModes)))
         .hasMessageContaining("may write to the database slashed");
+    database("commented", ITEM);
+    String byMode =
+        "update item t join item u on t.n = 'C:\\' join slashed.item v set v.n = 2"
+            + " -- it's not commented.item";
+    assertThatThrownBy(() -> simulate(root, clone -> script(clone, mode, byMode)))
+        .hasMessageContaining("The SQL mode decides");
     String harmless = "do 'Bob\\'s slashed.item #1'";
     assertThatThrownBy(() -> simulate(root, clone -> script(clone, harmless)))
         .hasMessageContainingAll("cannot tell", "as two quotes");

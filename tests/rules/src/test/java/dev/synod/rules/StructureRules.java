@@ -1,5 +1,6 @@
 package dev.synod.rules;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -10,6 +11,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 
 /** How the code is cut into modules and packages, and what they are called. */
 final class StructureRules {
@@ -46,6 +49,7 @@ final class StructureRules {
         new Rule("names", StructureRules::namesSayWhatAClassDoes),
         new Rule("layers", StructureRules::packagesAreNamedByFeature),
         new Rule("locks", StructureRules::noSynchronizedMethods),
+        new Rule("providers", StructureRules::onlyTheServiceLoaderInitializesAProvider),
         new Rule("streams", StructureRules::onlyTheCommandTalks));
   }
 
@@ -189,6 +193,32 @@ final class StructureRules {
         .should()
         .notHaveModifier(JavaModifier.SYNCHRONIZED)
         .because("a ReentrantLock does not pin virtual threads on JDK 21");
+  }
+
+  /**
+   * The JVM initializes an interface with default methods as part of each class that implements the
+   * interface. Error Prone finds such cycles, but not through a {@link ServiceLoader}.
+   */
+  private static ArchRule onlyTheServiceLoaderInitializesAProvider(String root) {
+    return noClasses()
+        .that()
+        .resideInAPackage(root + "..")
+        .should()
+        .accessTargetWhere(
+            describe(
+                "the target is a provider that its own interface loads",
+                access ->
+                    isLoadedByItsInterface(access.getTargetOwner())
+                        && !access.getOriginOwner().equals(access.getTargetOwner())))
+        .because("two threads that initialize the provider and the interface would deadlock");
+  }
+
+  private static boolean isLoadedByItsInterface(JavaClass type) {
+    return !type.isAnonymousClass()
+        && type.getAllRawInterfaces().stream()
+            .flatMap(service -> service.getStaticInitializer().stream())
+            .flatMap(initializer -> initializer.getMethodCallsFromSelf().stream())
+            .anyMatch(call -> call.getTargetOwner().isEquivalentTo(ServiceLoader.class));
   }
 
   private static ArchRule onlyTheCommandTalks(String root) {

@@ -4,7 +4,7 @@ import dev.synod.patterns.framework.Scope;
 import dev.synod.patterns.host.Host;
 import dev.synod.patterns.idempotency.Idempotency;
 import dev.synod.patterns.work.UnitOfWork;
-import dev.synod.spring.transaction.SpringTransactions;
+import dev.synod.spring.transaction.ThreadTransaction;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -39,7 +39,7 @@ final class DatabaseTransactions implements RecordTransactions.Boundary {
 
   @Override
   public <T> T run(RecordTransactions.Work<T> work) throws Exception {
-    Scope outside = SpringTransactions.leaveIfEnded("@Idempotent");
+    Scope outside = ThreadTransaction.leaveIfEnded("@Idempotent");
     try (outside) {
       return runWithRetries(work);
     }

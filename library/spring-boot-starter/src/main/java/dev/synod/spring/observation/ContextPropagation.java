@@ -40,11 +40,14 @@ public final class ContextPropagation implements DiagnosticContext {
   private static final String MDC_KEY = "m.";
   private static final String HEADER = "t.";
 
-  /** Those of the running applications; the newest applies. */
-  private static final List<Settings> RUNNING = new CopyOnWriteArrayList<>();
-
-  /** Turns the propagation on for as long as an application runs. */
+  /**
+   * Turns the propagation on for as long as an application runs. This bean uses no member of the
+   * enclosing class, whose initialization could deadlock with that of {@link DiagnosticContext}.
+   */
   static final class Settings implements DisposableBean {
+
+    /** The settings of the running applications; the newest apply. */
+    private static final List<Settings> RUNNING = new CopyOnWriteArrayList<>();
 
     private final Supplier<ObservationRegistry> observations;
     private final boolean forSagas;
@@ -62,25 +65,6 @@ public final class ContextPropagation implements DiagnosticContext {
       RUNNING.addFirst(this);
     }
 
-    /**
-     * Earlier releases stored no MDC with sagas, so an upgrade must not begin to do so silently.
-     */
-    private void disclose(Map<String, String> context) {
-      if (informed.get()) {
-        return;
-      }
-      List<String> keys =
-          withPrefix(MDC_KEY, context).keySet().stream()
-              .filter(key -> !TRACE_KEYS.contains(key))
-              .toList();
-      if (!keys.isEmpty() && informed.compareAndSet(false, true)) {
-        LOG.warn(
-            "Running sagas store the MDC entries {} in plain text. Set synod.saga.store-context to"
-                + " false to prevent this, or to true to accept it.",
-            keys);
-      }
-    }
-
     @Override
     public void destroy() {
       RUNNING.remove(this);
@@ -88,13 +72,30 @@ public final class ContextPropagation implements DiagnosticContext {
   }
 
   private static Optional<Settings> settings() {
-    return RUNNING.stream().findFirst();
+    return Settings.RUNNING.stream().findFirst();
+  }
+
+  /** Earlier releases stored no MDC with sagas, so an upgrade must not begin to do so silently. */
+  private static void disclose(Settings settings, Map<String, String> context) {
+    if (settings.informed.get()) {
+      return;
+    }
+    List<String> keys =
+        withPrefix(MDC_KEY, context).keySet().stream()
+            .filter(key -> !TRACE_KEYS.contains(key))
+            .toList();
+    if (!keys.isEmpty() && settings.informed.compareAndSet(false, true)) {
+      LOG.warn(
+          "Running sagas store the MDC entries {} in plain text. Set synod.saga.store-context to"
+              + " false to prevent this, or to true to accept it.",
+          keys);
+    }
   }
 
   @Override
   public Map<String, String> capture(String saga) {
     Map<String, String> context = send("synod.saga.start", saga, settings -> settings.forSagas);
-    settings().ifPresent(settings -> settings.disclose(context));
+    settings().ifPresent(settings -> disclose(settings, context));
     return context;
   }
 

@@ -8,7 +8,7 @@ import dev.synod.patterns.saga.StepGuard.Precondition;
 import dev.synod.patterns.saga.StepKey;
 import dev.synod.patterns.saga.StepRefusedException;
 import dev.synod.spring.transaction.RepeatableTransaction;
-import dev.synod.spring.transaction.SpringTransactions;
+import dev.synod.spring.transaction.ThreadTransaction;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -129,7 +129,7 @@ public final class TransactionalStepGuard {
   }
 
   private boolean within(String key, Precondition precondition, Effect effect) throws Exception {
-    Scope outside = SpringTransactions.leaveIfEnded("TransactionalStepGuard");
+    Scope outside = ThreadTransaction.leaveIfEnded("TransactionalStepGuard");
     try (outside) {
       boolean applied =
           RepeatableTransaction.run(

@@ -10,8 +10,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Integrates the patterns with Spring's transaction management. Public only for {@link
- * java.util.ServiceLoader} and the starter. This class does not refer to any class in the optional
- * spring-tx and spring-jdbc modules.
+ * java.util.ServiceLoader}. This class does not refer to any class in the optional spring-tx and
+ * spring-jdbc modules.
  */
 @Internal
 public final class SpringTransactions implements FrameworkTransactions {
@@ -25,11 +25,15 @@ public final class SpringTransactions implements FrameworkTransactions {
   }
 
   /**
-   * Suspends a transaction whose after-commit callbacks are running. Spring would otherwise let new
-   * work join the transaction, although it can no longer commit or roll back.
+   * Keeps a released signature.
+   *
+   * @deprecated Use {@link ThreadTransaction#leaveIfEnded}. A first call can deadlock with a thread
+   *     that initializes {@link FrameworkTransactions}.
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The starter does not depend on Error Prone.
   public static Scope leaveIfEnded(String operation) {
-    return Suspension.ofEnded(operation);
+    return ThreadTransaction.leaveIfEnded(operation);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.synod.spring.transaction;
 
 import dev.synod.patterns.api.Internal;
+import dev.synod.patterns.framework.Scope;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 
@@ -26,5 +27,13 @@ public sealed interface ThreadTransaction {
   /** Inspects the calling thread, without obtaining a connection. */
   static ThreadTransaction current() {
     return TransactionMark.inspect();
+  }
+
+  /**
+   * Suspends a transaction whose after-commit callbacks are running. Spring would otherwise let new
+   * work join the transaction, although it can no longer commit or roll back.
+   */
+  static Scope leaveIfEnded(String operation) {
+    return Suspension.ofEnded(operation);
   }
 }

@@ -2,6 +2,7 @@ package dev.synod.spring.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.patterns.framework.DiagnosticContext;
 import dev.synod.spring.Applications;
 import dev.synod.testing.Large;
 import org.junit.jupiter.api.Test;
@@ -19,8 +20,10 @@ class StoredMdcTest {
         .withPropertyValues(properties)
         .run(application -> {
           try (MDC.MDCCloseable entry = MDC.putCloseable(key, "ann@example.com")) {
-            assertThat(new ContextPropagation().capture("order")).containsValue("ann@example.com");
-            assertThat(new ContextPropagation().capture("refund")).containsValue("ann@example.com");
+            assertThat(DiagnosticContext.INSTALLED.capture("order"))
+                .containsValue("ann@example.com");
+            assertThat(DiagnosticContext.INSTALLED.capture("refund"))
+                .containsValue("ann@example.com");
           }
         });
   }

@@ -4,7 +4,11 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 interface AllowedService {
-  Optional<AllowedService> INSTALLED = ServiceLoader.load(AllowedService.class).findFirst();
+  Optional<AllowedService> INSTALLED = load();
+
+  private static Optional<AllowedService> load() {
+    return ServiceLoader.load(AllowedService.class).findFirst();
+  }
 
   default void serve() {}
 }

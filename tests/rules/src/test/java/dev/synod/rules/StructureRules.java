@@ -216,8 +216,8 @@ final class StructureRules {
   private static boolean isLoadedByItsInterface(JavaClass type) {
     return !type.isAnonymousClass()
         && type.getAllRawInterfaces().stream()
-            .flatMap(service -> service.getStaticInitializer().stream())
-            .flatMap(initializer -> initializer.getMethodCallsFromSelf().stream())
+            .filter(service -> service.getStaticInitializer().isPresent())
+            .flatMap(service -> service.getMethodCallsFromSelf().stream())
             .anyMatch(call -> call.getTargetOwner().isEquivalentTo(ServiceLoader.class));
   }
 

@@ -163,8 +163,9 @@ public final class MysqlTriggers {
 
   private static String refusal(String trigger, String reason, String remedy) {
     return ("A reset of the data drops the trigger %s and creates it again, but %s. The trigger has"
-            + " not been dropped. %s. If the table has other triggers for the same event, create"
-            + " this one with PRECEDES or FOLLOWS, because a new trigger otherwise fires last")
+            + " not been dropped. %s. If you recreate the trigger, and the table has others with"
+            + " the same timing (BEFORE or AFTER) and event, use PRECEDES or FOLLOWS, because a new"
+            + " trigger otherwise fires last")
         .formatted(trigger, reason, remedy);
   }
 

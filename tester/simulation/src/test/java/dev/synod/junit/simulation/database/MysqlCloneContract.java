@@ -433,7 +433,7 @@ abstract class MysqlCloneContract extends ServerCloneContract {
         "alter database advised collate utf8mb4_general_ci",
         "create trigger scales before insert on item for each row set new.n = new.n * 10");
     assertThatThrownBy(() -> simulate(source, database -> script(database, ROW)))
-        .hasMessageContainingAll("trigger adds", "from utf8mb4_bin", "PRECEDES");
+        .hasMessageContainingAll("trigger adds", "from utf8mb4_bin", "same timing", "PRECEDES");
 
     script(source, "drop trigger adds", adds.formatted("precedes scales"));
     simulate(source, database -> script(database, ROW));
